@@ -168,6 +168,9 @@ def _warnings(chosen: argparse.Namespace, grades: ClassGrades) -> Iterator[str]:
         loose = tuple((student, result) for student, result in book.loose if result.reason != Grades.presented())
         yield from book_notes(replace(book, loose=loose), grades.naming)
     yield from grades.same_file_notes
+    yield from grades.ambiguity_notes
+    if any(len(each.bundles) > 1 for each in grades.owned.ambiguities):
+        yield "To join or separate students, give each a subfolder of their own, or use the page Grade traces."
     if book.has_unchecked_signatures:
         yield f"Signatures were not checked, so an edited answer or name would go unnoticed. {key_advice()}"
 

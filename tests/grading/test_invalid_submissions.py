@@ -229,6 +229,13 @@ def page_with(packed: bytes) -> bytes:
     return b'<!doctype html><script type="text/plain" id="recording">' + base64.b64encode(packed) + b"</script>"
 
 
+def test_an_archive_with_too_many_files_gets_one_notice(tmp_path, monkeypatch):
+    monkeypatch.setattr(sources, "MAX_FILES", 9)
+    (path := tmp_path / "all.zip").write_bytes(archive(*((f"{number}.txt", b"x") for number in range(10))))
+    inventory = sources.take_inventory([str(path)])
+    assert ([each.name for each in inventory.traces], inventory.passed_over) == (["all.zip"], [])
+
+
 def test_each_file_past_a_limit_is_refused_by_name_and_the_rest_are_graded(tmp_path, monkeypatch):
     monkeypatch.setattr(pages, "MAX_UNPACKED_BYTES", 1024**2)
     monkeypatch.setattr(pages, "MAX_TRACES", 2)

@@ -11,7 +11,7 @@ import pytest
 from app.lab.offline.export import page_of_trace
 from app.teaching.grading.owners import owners_of
 from app.teaching.grading.sources import take_inventory
-from app.teaching.grading.work import named_revisions
+from app.teaching.grading.work import grade_one, named_revisions
 from raft_core.trace.read import read_trace
 from tests.grading.sessions import grader, session, signed
 
@@ -44,9 +44,12 @@ def test_pages_in_an_archive_are_attributed_to_their_submitters(tmp_path: Path) 
         archive.writestr("lovelaceada_5001_90001_homework.html", page())
         archive.writestr("stoneben_5002_90002_homework.html", page()[:2_000])
     inventory = take_inventory([str(tmp_path / "all.zip")])
-    assert [source.read() for source in inventory.traces] == [signed(session(participant=""))]
+    whole, cut_off = inventory.traces
+    assert whole.read() == signed(session(participant=""))
     assert named_revisions(inventory.traces) == {"the-raft-algorithm": {""}}
-    result = grader().grade("x", inventory.traces[0].read())
-    ((student, _),) = owners_of(inventory, [result], {}).traces
-    assert student == "lovelaceada 5001"
-    assert len(inventory.passed_over) == 1
+    owned = owners_of(inventory, [grade_one(grader(), each) for each in inventory.traces], {})
+    assert [(student, result.status) for student, result in owned.traces] == [
+        ("lovelaceada 5001", "verified"),
+        ("stoneben 5002", "unreadable"),
+    ]
+    assert "damaged or cut off" in cut_off.problem

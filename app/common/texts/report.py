@@ -8,6 +8,8 @@ class Report(Texts):
 
     title = Text("Report, {name}")
     handed_in = Text("Handed in {moment}.")
+    saved = Text("Saved {moment}.")
+    marked_late = Text("Canvas marks this submission as late.")
     late = Text("{days:day|days} late.")
     score = Text("Score {points} of {possible}")
     scenarios = Text("Scenarios")

@@ -55,6 +55,7 @@ class GradedStudent(TypedDict):
     """A student's total, the part of it that is for generated `problems`, and their grades by the scenarios' IDs."""
 
     name: str
+    is_late: bool
     points: float
     problems: float
     scenarios: dict[str, ScenarioGrade]
@@ -79,6 +80,22 @@ class MissedQuestion(TypedDict):
     wrong: list[WrongAnswer]
 
 
+class FileBundle(TypedDict):
+    """Files that are all one student's. They count for the same `student` as the bundle whose number is `joins`."""
+
+    number: int
+    joins: int
+    student: str
+    files: list[str]
+
+
+class AmbiguousFiles(TypedDict):
+    """Bundles that may or may not be one student's, and why."""
+
+    says: str
+    bundles: list[FileBundle]
+
+
 class UploadGrades(TypedDict):
     """The grades of an upload. The questions with the most wrong answers come first.
 
@@ -92,6 +109,7 @@ class UploadGrades(TypedDict):
     problems: float
     questions: list[MissedQuestion]
     unused: list[UnusedFile]
+    ambiguities: list[AmbiguousFiles]
     notes: list[str]
     has_unsigned: bool
     is_export: bool

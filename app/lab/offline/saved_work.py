@@ -42,11 +42,18 @@ class _Replayed:
 
 
 def save_work(
-    assignment: GradedLesson, lesson: Lesson, texts: Sequence[str], name: str, signer: Signer, words: Words
+    assignment: GradedLesson,
+    lesson: Lesson,
+    texts: Sequence[str],
+    name: str,
+    signer: Signer,
+    words: Words,
+    browser: str = "",
 ) -> SavedWork:
     """Replay some traces, and return their file. Raises RequestError. This is slow, so run it in a worker.
 
-    `lesson` has the titles in the student's language.
+    `lesson` has the titles in the student's language. The ID of the `browser` tells a grader that two files with the
+    same name are one student's.
     """
     traces = [read(text) for text in texts]
     if (steps := sum(trace.end["position"] for trace in traces)) > MAX_STEPS:
@@ -64,7 +71,7 @@ def save_work(
     recording = packed_files(
         SavedFile(f"run-{number}", "trace", f"run-{number}.trace.jsonl", text) for number, text in enumerate(texts, 1)
     )
-    values = {"name": name, "title": lesson.title, "scenarios": scenarios, "recording": recording}
+    values = {"name": name, "browser": browser, "title": lesson.title, "scenarios": scenarios, "recording": recording}
     page = standalone_page("offline/saved_work.html", words, recording, **values)
     return SavedWork(lesson=lesson.id, title=lesson.title, scenarios=scenarios, page=page)
 

@@ -29,12 +29,13 @@ EXAMPLE: Final = '{"traces": [".."], "name": ".."}'
 
 
 class SaveWorkRequest(BaseModel):
-    """The traces of one lesson, and the name that the student has typed."""
+    """The traces of one lesson, the name that the student has typed, and the random ID of their browser."""
 
     model_config = ConfigDict(extra="forbid", strict=True)
 
     traces: list[str] = Field(min_length=1, max_length=MAX_TRACES)
     name: str = Field("", max_length=80)
+    browser: str = Field("", pattern="^[0-9a-z]{0,64}$")
 
 
 def saved_work_router(context: LabContext) -> APIRouter:
@@ -59,7 +60,9 @@ def saved_work_router(context: LabContext) -> APIRouter:
             revisions = history.revisions(lesson.id, named)
             assignment, name = assignment_of(revisions[0], None, revisions), " ".join(body.name.split())
             workers = context.workers.for_visitor(address_of(request))
-            work = await workers.submit(save_work, assignment, lesson, body.traces, name, context.signer, words)
+            work = await workers.submit(
+                save_work, assignment, lesson, body.traces, name, context.signer, words, body.browser
+            )
         return JSONResponse(work, headers={"Cache-Control": "no-store"})
 
     return router

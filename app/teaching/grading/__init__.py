@@ -4,8 +4,8 @@ Results claimed in a trace are never trusted, and its author is trusted only if 
 core modules (`judge`, `sheet`, `sources`) depend only on the standard library, `raft_core` and
 `app.learning.judging`, so the same code runs on Gradescope (`app.teaching.autograders`).
 
-A trace passes from `sources` through `judge` and `owners` into a `sheet`, which `formats` write. `weights`
-and `exercises` add the generated problems.
+A trace passes from `sources` through `judge` and `owners` into a `sheet`, which `formats` write. `owners` asks
+`platforms` and `submitters` who handed in each file. `weights` and `exercises` add the generated problems.
 
 Read `judge` first, and then `submissions`, which joins these steps for the command and for the page (`uploads`).
 """

@@ -1,32 +1,24 @@
-"""Attributes traces to students, using the signed participant, learning platform metadata, and file paths."""
+"""Attributes traces to students, by matching their submitters and signed participants with a roster and a gradebook."""
 
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterable, Mapping, Sequence
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from pathlib import Path
-from typing import Final, Literal
-
-import yaml
+from typing import Final
 
 from app.learning.judging.results import Result
 from app.teaching.grading.naming import PSEUDONYM
-from app.teaching.grading.sources import Inventory, Source, SourceError
+from app.teaching.grading.sources import Inventory, Source
+from app.teaching.grading.submitters import Ambiguity, KnownBy, Submitter, find_submitters, participant_called
 from app.teaching.grading.texts import Grades
 from app.teaching.roster_files.people import IDENTIFIERS, Person, called, match, plain
 
-CANVAS: Final = re.compile(r"(?P<name>.+?)(_LATE)?_(?P<canvas_id>\d+)_\d+_.+", re.DOTALL)
-CANVAS_ANONYMOUS: Final = re.compile(r"(LATE_)?(?P<name>anon_[^_]+)_\d+_.+", re.DOTALL)
-"""File names in Canvas's *Download Submissions* archive."""
-MOODLE: Final = re.compile(r"(?P<name>.+?)_(?P<number>\d+)_assignsubmission_(file|onlinetext).*", re.DOTALL)
-"""Folder or file names in Moodle's *Download all submissions* archive."""
-GRADESCOPE: Final = re.compile(r"submission_\d+")
 PRESENTED: Final = re.compile(r"class-[\w-]+\.trace\.jsonl")
 """The presenter's run in the archive of a lecture; see `app.teaching.lectures.archive`."""
-KnownBy = Literal["platform", "participant", "place"]
 SOURCES: Final[Sequence[KnownBy]] = ("platform", "participant", "place")
-MAX_METADATA_BYTES: Final = 32 * 1024 * 1024
+CHINESE_NAME: Final = re.compile(r"([\u3400-\u9fff]+) ([\u3400-\u9fff]+)")
 
 
 @dataclass(slots=True)
@@ -40,23 +32,11 @@ class Owned:
     """(student, participant) pairs for students who submitted a run recorded by another participant."""
     same_files: list[tuple[str, ...]] = field(default_factory=list)
     """Groups of students who each handed in a copy of one file."""
-
-
-@dataclass(slots=True, frozen=True)
-class _Submitter:
-    """A student as identified by one source. `key` is the same for all of the student's files.
-
-    `known_by` is the source: a learning platform, the trace's participant, or the file path.
-    """
-
-    key: str
-    person: Person
-    known_by: KnownBy
-
-    @property
-    def is_certain(self) -> bool:
-        """Whether the identity comes from a learning platform."""
-        return self.known_by == "platform"
+    files: dict[Source, list[str]] = field(default_factory=dict)
+    """The students for whom each file counts."""
+    late: set[str] = field(default_factory=set)
+    """The students who handed in a file that their platform marks as late."""
+    ambiguities: list[Ambiguity] = field(default_factory=list)
 
 
 _Student = tuple[str, Person | None]
@@ -64,34 +44,49 @@ _Student = tuple[str, Person | None]
 
 
 def owners_of(
-    inventory: Inventory, results: Sequence[Result], roster: Mapping[str, Person], gradebook: Sequence[Person] = ()
+    inventory: Inventory,
+    results: Sequence[Result],
+    roster: Mapping[str, Person],
+    gradebook: Sequence[Person] = (),
+    joins: Mapping[int, int] | None = None,
 ) -> Owned:
-    """Determine which student each trace belongs to.
+    """Determine which student each trace belongs to. `find_submitters` describes `joins`.
 
     A student may appear as a lecture participant, in a platform's file names, on the roster and in a gradebook. These
     identities are merged when they share an identifier or a unique name.
     """
-    gradescope = _gradescope(inventory.metadata)
-    found: list[tuple[_Submitter, _Submitter, Result]] = []
-    owned, own_folders = Owned(), _own_folders(inventory.traces)
+    owned, joins = Owned(), joins or {}
+    files: dict[Source, list[Result]] = {}
     for source, result in zip(inventory.traces, results, strict=True):
-        if PRESENTED.fullmatch(source.file_name):
+        if PRESENTED.fullmatch(source.file_name) and result.participant and not source.is_in_page:
             owned.presented.append(result)
-            continue
-        for submitter in _submitters(source, result, gradescope, own_folders):
-            found.append((submitter, _owner(submitter, result, roster), result))
-    everybody = [owner for _, owner, _ in found] + [each for each, _, _ in found if each.is_certain]
+        else:
+            files.setdefault(source.submitted, []).append(result)
+    bundles, owned.ambiguities = find_submitters(files, inventory.metadata, joins)
+    bundle_of = {source: bundle for bundle in bundles for source in bundle.sources}
+    found = [
+        (source, submitter, _owner(submitter, result, roster, is_decided=bundle_of[source].number in joins), result)
+        for source, traces in files.items()
+        for result in traces
+        for submitter in bundle_of[source].submitters
+    ]
+    everybody = [owner for _, _, owner, _ in found] + [each for _, each, _, _ in found if each.known_by == "platform"]
     students = _students(everybody, roster, gradebook)
-    for submitter, owner, result in found:
+    submitted: list[tuple[str, Result]] = []
+    for source, submitter, owner, result in found:
         key, person = students[owner.key]
         owned.traces.append((key, result))
+        if key not in owned.files.setdefault(source, []):
+            owned.files[source].append(key)
         if person is not None:
             owned.people[key] = person
-        if submitter.is_certain and not _is_own(submitter, students, key, result.participant):
+        if bundle_of[source].is_late:
+            owned.late.add(key)
+        if submitter.known_by == "platform" and not _is_own(submitter, students, key, result.participant):
             owned.notes.append((students[submitter.key][0], result.participant))
-    owned.same_files = _find_same_files(
-        (students[each.key][0] if each.key in students else each.key, result) for each, _, result in found
-    )
+        sender = bundle_of[source].name_outside(source) if submitter.known_by == "participant" else submitter.key
+        submitted.append((students[sender][0] if sender in students else sender, result))
+    owned.same_files = _find_same_files(submitted)
     return owned
 
 
@@ -117,7 +112,7 @@ def _find_same_files(submitted: Iterable[tuple[str, Result]]) -> list[tuple[str,
     return sorted({tuple(sorted(copies)) for copies in files.values() if len(set(copies.values())) > 1})
 
 
-def _is_own(submitter: _Submitter, students: Mapping[str, _Student], owner: str, participant: str) -> bool:
+def _is_own(submitter: Submitter, students: Mapping[str, _Student], owner: str, participant: str) -> bool:
     """Return whether the submitter plausibly recorded the run.
 
     The check is lenient, because students shorten their names and an unlisted pseudonym proves nothing.
@@ -130,91 +125,18 @@ def _is_own(submitter: _Submitter, students: Mapping[str, _Student], owner: str,
     return any(word in names for word in re.findall(r"\w+", plain(participant)))
 
 
-def _owner(submitter: _Submitter, result: Result, roster: Mapping[str, Person]) -> _Submitter:
-    """Return the signed participant if it identifies a student, or else the submitter."""
+def _owner(submitter: Submitter, result: Result, roster: Mapping[str, Person], *, is_decided: bool) -> Submitter:
+    """Return the signed participant if it identifies a student, unless the instructor has decided on the submitter."""
     participant = result.participant
-    if participant in roster:
-        return _Submitter(participant, roster[participant], "participant")
-    if not participant or submitter.is_certain:
+    if participant in roster and not is_decided:
+        return Submitter(participant, roster[participant], "participant")
+    if not participant or is_decided or submitter.known_by == "platform":
         return submitter
-    person = Person(participant) if PSEUDONYM.fullmatch(participant) else called(participant)
-    return _Submitter(participant, person, "participant")
-
-
-# Identifying submitters by file path.
-
-
-def _own_folders(sources: Sequence[Source]) -> set[str]:
-    """Return the folders that each belong to one student, as far as the names on their files tell."""
-    authors: dict[str, set[str]] = {}
-    for source in sources:
-        authors.setdefault(source.folder, set()).add(plain(source.author))
-    # The only folder may as well be that of the class.
-    return {folder for folder, names in authors.items() if folder and len(authors) > 1 and len(names - {""}) <= 1}
-
-
-def _submitters(
-    source: Source, result: Result, gradescope: Mapping[tuple[str, str], Sequence[Person]], own_folders: Container[str]
-) -> list[_Submitter]:
-    """Return the students who submitted a file. A group submission has several."""
-    name, folders = source.file_name, source.folders
-    submission = next((folder for folder in folders if GRADESCOPE.fullmatch(folder)), None)
-    if submission is not None:
-        group = gradescope.get((source.given, submission), ())
-        people = [_Submitter(person.email or person.id or person.name, person, "platform") for person in group]
-        return people or [_Submitter(submission, Person(submission), "platform")]
-    for place in (name, *folders):
-        if (moodle := MOODLE.fullmatch(place)) is not None:
-            person = Person(moodle["name"].strip())
-            return [_Submitter(f"{person.name} {moodle['number']}", person, "platform")]
-    if (canvas := CANVAS.fullmatch(name)) is not None:
-        person = Person(canvas["name"], canvas_id=canvas["canvas_id"])
-        return [_Submitter(f"{person.name} {person.canvas_id}", person, "platform")]
-    if (canvas := CANVAS_ANONYMOUS.fullmatch(name)) is not None:
-        return [_Submitter(canvas["name"], Person(canvas["name"]), "platform")]
-    author = source.author if source.folder not in own_folders else ""
-    called_so = author or source.folder or _name_in(source, result.scenario)
-    return [_Submitter(called_so, called(called_so), "place")]
-
-
-def _name_in(source: Source, scenario: str) -> str:
-    """Extract the student's name from a file name, such as `Ada` from `Ada.an-election`.
-
-    If the file is named after its scenario only, use the name of the folder or archive that was passed in.
-    """
-    if not scenario or scenario not in source.stem:
-        return source.stem
-    rest = re.sub(r"(trace)?[\W_]*\d*$", "", source.stem.replace(scenario, ""))
-    return rest.strip(" ._-") or Path(source.given).stem or source.stem
-
-
-def _gradescope(metadata: Sequence[Source]) -> dict[tuple[str, str], list[Person]]:
-    """Return the submitters of each Gradescope submission, keyed by input path and submission folder."""
-    found: dict[tuple[str, str], list[Person]] = {}
-    for source in metadata:
-        try:
-            document = yaml.safe_load(source.read(MAX_METADATA_BYTES))
-        except (SourceError, yaml.YAMLError):
-            continue
-        for submission, about in document.items() if isinstance(document, dict) else ():
-            submitters = about.get(":submitters") if isinstance(about, dict) else None
-            found[source.given, str(submission)] = [
-                Person(_text(each, ":name"), _text(each, ":sid"), email=_text(each, ":email"))
-                for each in (submitters if isinstance(submitters, list) else ())
-                if isinstance(each, dict)
-            ]
-    return found
-
-
-def _text(about: Mapping[object, object], key: str) -> str:
-    return str(about.get(key) or "").strip()
-
-
-# Merging identities.
+    return participant_called(participant)
 
 
 def _students(
-    owners: Sequence[_Submitter], roster: Mapping[str, Person], gradebook: Sequence[Person]
+    owners: Sequence[Submitter], roster: Mapping[str, Person], gradebook: Sequence[Person]
 ) -> dict[str, _Student]:
     """Map each owner's key to the merged student."""
     keys, listed = list(roster), _with_canvas_ids(list(roster.values()), gradebook)
@@ -224,22 +146,34 @@ def _students(
     first = _first_entries(known)
     positions = sorted(set(first))
     distinct = [known[at] for at in positions]
+    listed_names = {person.name for person in distinct}
     students: dict[str, _Student] = {}
     # Two folders with the same name are different students, but a folder and a participant may be the same one.
     for source in SOURCES:
         people = {each.key: each.person for each in owners if each.known_by == source and each.key not in roster}
-        found = match(list(people.values()), distinct)
+        found = match([_as_listed(person, listed_names) for person in people.values()], distinct)
+        equal = Counter(people.values())
         for at, (key, person) in enumerate(people.items()):
             if at in found:
                 entry = positions[found[at]]
                 students[key] = names[entry], known[entry]
             else:
-                students.setdefault(key, (key, person if person != called(person.name) else None))
+                # Without details, a student is shown by their key, which tells namesakes apart.
+                has_details = person != called(person.name) and equal[person] == 1
+                students.setdefault(key, (key, person if has_details else None))
     for owner in owners:
         if owner.key in roster:
             entry = first[keys.index(owner.key)]
             students[owner.key] = names[entry], known[entry]
     return students
+
+
+def _as_listed(person: Person, listed_names: set[str]) -> Person:
+    """Return a Chinese name as the roster writes it. Moodle puts the given name first, and adds a space."""
+    parts = CHINESE_NAME.fullmatch(person.name)
+    if parts is None or person.name in listed_names or parts[2] + parts[1] not in listed_names:
+        return person
+    return Person(parts[2] + parts[1])
 
 
 def _with_canvas_ids(people: Sequence[Person], gradebook: Sequence[Person]) -> list[Person]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import codecs
 import json
 import re
 import zlib
@@ -18,6 +19,7 @@ from app.teaching.grading.texts import Grades
 BEGIN: Final = b"<!doctype html"
 RECORDING: Final = re.compile(rb'<script type="text/plain" id="recording">([A-Za-z0-9+/=\s]+)</script>')
 AUTHOR: Final = re.compile(rb'<meta name="author" content="([^"]{1,1000})">')
+BROWSER: Final = re.compile(rb'<meta name="orbital-raft-browser" content="(\w{1,64})">')
 SAVED_FILE: Final = re.compile(rb'\{"type":"file"[^\n]*')
 """The start of a line with a saved file. Matching it avoids parsing the many lines of frames and explanations."""
 MAX_UNPACKED_BYTES: Final = 512 * 1024 * 1024
@@ -33,13 +35,33 @@ class PageTooLargeError(ValueError):
 
 def is_page(begin: bytes) -> bool:
     """Return whether a file's first bytes are those of an HTML page."""
-    return begin.removeprefix(b"\xef\xbb\xbf").lstrip()[: len(BEGIN)].lower() == BEGIN
+    return _as_utf8(begin).lstrip()[: len(BEGIN)].lower() == BEGIN
+
+
+def is_damaged(page: bytes) -> bool:
+    """Return whether a page in which nothing was found is cut off, or is saved work that has lost its contents."""
+    page = _as_utf8(page)
+    is_ours = b"| Orbital Raft</title>" in page or b"</title>" not in page
+    return (is_ours and b"</html>" not in page.lower()) or b"saved-work-page" in page
+
+
+def _as_utf8(page: bytes) -> bytes:
+    """Undo what editors on Windows do to a file that is saved again."""
+    if page.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
+        return page.decode("utf-16", "replace").encode()
+    return page.removeprefix(codecs.BOM_UTF8)
 
 
 def author_of(page: bytes) -> str:
     """Return the name that a student has put on their saved work, or an empty string."""
-    found = AUTHOR.search(page)
+    found = AUTHOR.search(_as_utf8(page))
     return unescape(found[1].decode("utf-8", "replace")) if found is not None else ""
+
+
+def browser_of(page: bytes) -> str:
+    """Return the random ID of the browser that has saved a student's work, or an empty string."""
+    found = BROWSER.search(_as_utf8(page))
+    return found[1].decode() if found is not None else ""
 
 
 def traces_in(page: bytes) -> Mapping[str, bytes]:
@@ -53,7 +75,7 @@ def traces_in(page: bytes) -> Mapping[str, bytes]:
 @lru_cache(maxsize=1)
 def read_traces(page: bytes) -> Mapping[str, bytes]:
     """Return the same as `traces_in`, but raise PageTooLargeError. The cache serves a page's traces one by one."""
-    found = RECORDING.search(page)
+    found = RECORDING.search(_as_utf8(page))
     if found is None:
         return {}
     try:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import TYPE_CHECKING
@@ -28,6 +28,8 @@ class Sheet:
     problems: tuple[ProblemResult, ...] = ()
     tries: Mapping[str, Sequence[RoundTries]] = field(default_factory=dict, compare=False)
     """The student's tries at each repair, by scenario ID. Only homework records them, and they earn no points."""
+    is_marked_late: bool = False
+    """Whether a learning platform has marked a file as late. That costs no points here."""
 
     @cached_property
     def combined(self) -> Mapping[str, Combined]:
@@ -133,6 +135,11 @@ class Book:
     def with_extensions(self, extensions: Mapping[str, int | None]) -> Book:
         """Return the book with each student's own due date, where that is later than the assignment's."""
         return replace(self, sheets=tuple(_extend(sheet, extensions.get(sheet.student)) for sheet in self.sheets))
+
+    def with_late_marks(self, students: Container[str]) -> Book:
+        """Return the book with a learning platform's late mark on these students' sheets."""
+        sheets = (replace(each, is_marked_late=True) if each.student in students else each for each in self.sheets)
+        return replace(self, sheets=tuple(sheets))
 
     def with_problems(self, score: Callable[[Sheet], tuple[ProblemResult, ...]]) -> Book:
         """Return the book with the results of generated problems, on the sheets where those have any weight."""

@@ -7,6 +7,7 @@ trace per branch. Skipped files are reported.
 from __future__ import annotations
 
 import io
+import unicodedata
 import zipfile
 import zlib
 from collections.abc import Iterable, Iterator, Sequence
@@ -14,9 +15,17 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path, PurePosixPath
 from typing import IO, Final
 
-from app.teaching.grading.pages import PageTooLargeError, author_of, is_page, read_traces, traces_in
+from app.teaching.grading.pages import (
+    PageTooLargeError,
+    author_of,
+    browser_of,
+    is_damaged,
+    is_page,
+    read_traces,
+    traces_in,
+)
 from app.teaching.grading.texts import Grades
-from app.teaching.grading.zip_entries import read_start
+from app.teaching.grading.zip_entries import open_archive, read_start
 
 MAX_BYTES: Final = 32 * 1024 * 1024
 """The maximum size of a trace. A session with 500 interventions takes 60 KB."""
@@ -26,6 +35,7 @@ MAX_FILES: Final = 20_000
 MAX_DEPTH: Final = 2
 """The maximum archive nesting: students' archives inside the course's archive."""
 SUFFIXES: Final = (".jsonl", ".json")
+PAGE_SUFFIXES: Final = (".html", ".htm")
 TRACE: Final = b'"orbital-raft-trace"'
 """A marker in the first line of every trace."""
 FIRST_BYTES: Final = 1_024
@@ -53,9 +63,10 @@ class Source:
     """A file that may be a trace, located by `path` and the nested archive entries in `inside`.
 
     `given` is the input path under which it was found, and `folders` lists the folders and archives in between.
-    `folder` is the one most likely to be named after the student. `problem` is set if the file is known to be
-    unreadable. If the trace `is_in_page`, the last name in `inside` is made up from its branch, and `author` is the
-    name that the student has typed, if any.
+    `folder` is the one most likely to be named after the student. If the file `is_in_only_folder`, its whole input is
+    in that one. `problem` is set if the file is known to be unreadable. If the trace `is_in_page`, the last name in
+    `inside` is made up from its branch. Saved work has the `author` that the student has typed, and the ID of their
+    `browser`.
     """
 
     path: Path
@@ -66,11 +77,29 @@ class Source:
     given: str = ""
     is_in_page: bool = False
     author: str = ""
+    browser: str = ""
+    is_in_only_folder: bool = False
 
     @property
     def name(self) -> str:
         """The display name, including any enclosing archives."""
         return " > ".join([self.path.name, *self.inside])
+
+    @property
+    def label(self) -> str:
+        """The file's path within its input, with archives written like folders."""
+        return "/".join((*self.folders, self.file_name))
+
+    @property
+    def place(self) -> tuple[str, ...]:
+        """The input, followed by the folders, archives and file within it."""
+        is_input = not self.inside and self.path == Path(self.given)
+        return (self.given,) if is_input else (self.given, *self.folders, self.file_name)
+
+    def is_file_at(self, depth: int) -> bool:
+        """Return whether an item of `place` is this file, or an archive with this file that is within the input."""
+        archives = {PurePosixPath(_parts(name)[-1]).stem for name in (self.path.name, *self.inside[:-1])}
+        return depth == len(self.place) - 1 or (depth > 0 and self.place[depth] in archives)
 
     @property
     def submitted(self) -> Source:
@@ -80,7 +109,7 @@ class Source:
     @property
     def file_name(self) -> str:
         """The base name of the file."""
-        return _parts(self.inside[-1])[-1] if self.inside else self.path.name
+        return _parts(self.inside[-1])[-1] if self.inside else _composed(self.path.name)
 
     @property
     def stem(self) -> str:
@@ -116,6 +145,8 @@ class Inventory:
             self.gradings.append(source)
         elif source.problem or name.endswith(SUFFIXES) or _begins_a_trace(begin):
             self.traces.append(source)
+        elif name.endswith(PAGE_SUFFIXES) and not begin.strip(b"\0"):
+            self.traces.append(replace(source, problem=Grades.page_damaged()))
         elif name not in COMPANIONS:
             self.passed_over.append(source.name)
 
@@ -136,7 +167,7 @@ def take_inventory(given: Sequence[str]) -> Inventory:
         path, known, described = Path(name), len(inventory.traces), len(inventory.metadata)
         if path.is_dir():
             for file in sorted(path.rglob("*")):
-                folders = file.relative_to(path).parts[:-1]
+                folders = tuple(map(_composed, file.relative_to(path).parts[:-1]))
                 if file.is_file() and not any(_is_system_file(part) for part in (*folders, file.name)):
                     _scan_file(file, folders, inventory)
         elif path.exists():
@@ -160,8 +191,10 @@ def _in_folders(given: str, sources: Sequence[Source]) -> Iterator[Source]:
     common = 0
     while ways and all(len(way) > common and way[common] == ways[0][common] for way in ways):
         common += 1
+    is_only = common > 0 and all(len(way) == common for way in ways)
     for source, way in zip(sources, ways, strict=True):
-        yield replace(source, folder=next(iter(way[common:] or way[-1:]), ""), given=given)
+        folder = next(iter(way[-1:] if is_only else way[common:]), "")
+        yield replace(source, folder=folder, given=given, is_in_only_folder=is_only)
 
 
 def _scan_file(path: Path, folders: tuple[str, ...], inventory: Inventory, *, is_given: bool = False) -> None:
@@ -178,8 +211,9 @@ def _scan_file(path: Path, folders: tuple[str, ...], inventory: Inventory, *, is
                 inventory.add(source, TRACE if is_given else begin)
                 return
             # An archive inside a folder is assumed to be one student's submission.
-            folders = folders if is_given else (*folders, path.stem)
-            for found, begin, _ in _limited(_listed(file, source, folders)):
+            folders = folders if is_given else (*folders, _composed(path.stem))
+            # An archive past a limit is refused as a whole, because grading a part of it would lose students.
+            for found, begin, _ in list(_limited(_listed(file, source, folders))):
                 inventory.add(found, begin)
     except OSError as error:
         inventory.add(replace(source, problem=f"cannot be read: {error.strerror or error}"), b"")
@@ -204,7 +238,7 @@ def _limited(files: Iterable[_Listed]) -> Iterator[_Listed]:
 def _listed(file: IO[bytes], above: Source, folders: tuple[str, ...]) -> Iterator[_Listed]:
     """Yield the files in an archive. One that cannot be unpacked gets a `problem`, and does not affect the others."""
     try:
-        with zipfile.ZipFile(file) as archive:
+        with open_archive(file) as archive:
             for entry in archive.infolist():
                 parts = _parts(entry.filename)
                 if entry.is_dir() or any(_is_system_file(part) for part in parts):
@@ -232,18 +266,28 @@ def _in_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo, source: Source) 
 
 
 def _in_page(page: Source, stem: str, content: bytes) -> list[Source]:
-    """Return the traces in an offline page, named after the page, which often has the student's name."""
+    """Return the traces in an offline page, named after the page, which often has the student's name.
+
+    A damaged page is returned itself, so that its student is listed.
+    """
+    page = replace(page, author=author_of(content), browser=browser_of(content))
     try:
         inside = [f"{branch}/{stem}.trace.jsonl" for branch in read_traces(content)]
     except PageTooLargeError as error:
         raise SourceError(error.args[0]) from None
-    author = author_of(content)
-    return [replace(page, inside=(*page.inside, name), is_in_page=True, author=author) for name in inside]
+    if not inside and is_damaged(content):
+        return [replace(page, problem=Grades.page_damaged())]
+    return [replace(page, inside=(*page.inside, name), is_in_page=True) for name in inside]
 
 
 def _parts(name: str) -> tuple[str, ...]:
     """Split an archive entry's path into components. Some Windows programs use backslashes."""
-    return PurePosixPath(name.replace("\\", "/")).parts or (name,)
+    return PurePosixPath(_composed(name).replace("\\", "/")).parts or (name,)
+
+
+def _composed(name: str) -> str:
+    """Join letters with their accents, which macOS stores separately."""
+    return unicodedata.normalize("NFC", name)
 
 
 def _first_bytes(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> bytes:
@@ -262,7 +306,7 @@ def _unpacked(file: IO[bytes], inside: tuple[str, ...], most: int) -> bytes:
             raise SourceError("cannot be unpacked: this is neither an archive nor an offline page")
         return _bounded(io.BytesIO(found), most)
     try:
-        with zipfile.ZipFile(file) as archive:
+        with open_archive(file) as archive:
             content = _entry(archive, inside[0], most)
     except ZIP_ERRORS as error:
         raise SourceError(f"cannot be unpacked: {error}") from None

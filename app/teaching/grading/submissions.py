@@ -10,25 +10,45 @@ from app.learning.judging.results import Result
 from app.learning.judging.rubric import RubricError
 from app.teaching.grading.lecture import LectureGrading
 from app.teaching.grading.naming import Naming
-from app.teaching.grading.owners import owners_of
+from app.teaching.grading.owners import Owned, owners_of
 from app.teaching.grading.sheet import Book, book_of
 from app.teaching.grading.sources import Inventory, Source
+from app.teaching.grading.submitters import Ambiguity, Bundle
 from app.teaching.grading.texts import Grades
 from app.teaching.roster_files.people import Person
 
 
 @dataclass(slots=True, frozen=True)
 class ClassGrades:
-    """The students' sheets and names, and the groups of students who each handed in a copy of one file."""
+    """The students' sheets and names, and what is known about whose each file is."""
 
     book: Book
     naming: Naming
-    same_files: Sequence[Sequence[str]]
+    owned: Owned
 
     @property
     def same_file_notes(self) -> list[str]:
-        """A warning about each of those groups."""
-        return [Grades.same_file("; ".join(map(self.naming.shown, students))) for students in self.same_files]
+        """A warning about each group of students who handed in copies of one file."""
+        return [Grades.same_file("; ".join(map(self.naming.shown, students))) for students in self.owned.same_files]
+
+    @property
+    def ambiguity_notes(self) -> list[str]:
+        """A warning about each group of files that may count for the wrong students."""
+        return [Grades.ambiguous(reason=each.says, students=self._list(each)) for each in self.owned.ambiguities]
+
+    def students_of(self, bundle: Bundle) -> str:
+        """Return the names of the students for whom a bundle counts."""
+        students = dict.fromkeys(student for source in bundle.sources for student in self.owned.files[source])
+        return ", ".join(map(self.naming.shown, students))
+
+    def _list(self, ambiguity: Ambiguity) -> str:
+        """List an ambiguity's students, each with the files that their name doesn't include."""
+        files: dict[str, list[str]] = {}
+        for bundle in ambiguity.bundles:
+            student = self.students_of(bundle)
+            labels = (self.naming.file(source.label) for source in bundle.sources)
+            files.setdefault(student, []).extend(label for label in labels if label not in student)
+        return "; ".join(f"{student} ({', '.join(labels)})" if labels else student for student, labels in files.items())
 
 
 @dataclass(slots=True, frozen=True)
@@ -68,16 +88,36 @@ class Submissions:
         return replace(self, assignments=assignments, results=results)
 
     def grades(
-        self, key: bytes | None, roster: Mapping[str, Person], gradebook: Sequence[Person] = (), *, with_names: bool
+        self,
+        key: bytes | None,
+        roster: Mapping[str, Person],
+        gradebook: Sequence[Person] = (),
+        *,
+        with_names: bool,
+        joins: Mapping[int, int] | None = None,
     ) -> ClassGrades:
         """Find each trace's student, and add up the points. `key` makes the pseudonyms unguessable."""
-        lecture, results = self.lecture, self.results
-        if lecture is not None:
+        if (lecture := self.lecture) is not None:
             roster = roster or lecture.namesakes
-            results = list(map(lecture.attribute, self.inventory.traces, results))
-        owned = owners_of(self.inventory, results, roster, gradebook)
-        book = lecture.book(owned) if lecture else book_of(owned.traces, self.assignments, owned.presented, owned.notes)
-        return ClassGrades(book, Naming(with_names, {**roster, **owned.people}, key), owned.same_files)
+            results = list(map(lecture.attribute, self.inventory.traces, self.results))
+            # An export says itself whose each file is.
+            owned = replace(owners_of(self.inventory, results, roster, gradebook), ambiguities=[])
+            book = lecture.book(owned)
+        else:
+            owned = owners_of(self.inventory, self.results, roster, gradebook, joins)
+            book = book_of(self._with_lessons(owned.traces), self.assignments, owned.presented, owned.notes)
+        return ClassGrades(book.with_late_marks(owned.late), Naming(with_names, {**roster, **owned.people}, key), owned)
+
+    def _with_lessons(self, traces: Sequence[tuple[str, Result]]) -> list[tuple[str, Result]]:
+        """Give each damaged file its student's lesson, or else the class's most common one, so that it gets a row."""
+        own = {student: result.lesson for student, result in traces if result.lesson in self.assignments}
+        usual = max(self.assignments, key=list(own.values()).count) if own else ""
+        return [
+            (student, replace(result, lesson=own.get(student, usual)))
+            if result.status == "unreadable" and not result.lesson
+            else (student, result)
+            for student, result in traces
+        ]
 
 
 def scenario_names(assignments: Mapping[str, GradedLesson]) -> list[str]:

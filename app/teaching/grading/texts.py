@@ -40,9 +40,18 @@ class Grades(Texts):
 
     file_too_large = Text("the file is larger than {size} MB; a recorded session has a few kilobytes")
     page_too_large = Text("the page's recording unpacks to more than {size} MB")
+    page_damaged = Text("the file is damaged or cut off; ask the student to save it again")
     too_many_traces = Text("the page has more than {count} traces")
     archive_too_large = Text("the archive unpacks to more than {files} files or {size} MB")
     bad_archive = Text("the file cannot be opened as an archive: {error}")
+
+    names_differ = Text("One submission has files with different names on them.")
+    unrelated = Text("These files share a name or a folder but no run, so they may be from different students.")
+    same_name = Text("These files have the same name, but nothing else shows that they're from one student.")
+    shared_runs = Text("These files have different names on them, but they share a run.")
+    shared_folder = Text("These files are in one folder, but they seem to be from different students.")
+    no_name = Text("This file has no name on it, so it's listed under its file name.")
+    ambiguous = Text("{reason} Counted for: {students}")
 
     same_run = Text("{names}: the same run, event for event. One of them may have handed in a copy.")
     same_file = Text("These students handed in the same file: {names}")

@@ -1,4 +1,4 @@
-"""Reading an entry of a ZIP archive without unpacking more of it than is needed.
+"""Reading the names in a ZIP archive, and reading an entry without unpacking more of it than is needed.
 
 `zipfile` can stop at a given size only with Deflate. With bzip2 and LZMA, it unpacks each block that it reads in full,
 and a few kilobytes of those can hold gigabytes.
@@ -6,14 +6,37 @@ and a few kilobytes of those can hold gigabytes.
 
 from __future__ import annotations
 
+import re
 import zipfile
 import zlib
+from contextlib import suppress
 from copy import copy
-from typing import Final
+from typing import IO, Final
 
 CHUNK_BYTES: Final = 64 * 1024
 MAX_DICTIONARY_BYTES: Final = 256 * 1024 * 1024
 UNKNOWN_SIZE: Final = b"\xff" * 8
+UTF8_FLAG: Final = 0x800
+BOX_DRAWING: Final = re.compile("[\u2500-\u259f]")
+
+
+def open_archive(file: IO[bytes]) -> zipfile.ZipFile:
+    """Open an archive, and correct the names that `zipfile` has decoded as CP437. Raises the errors of `zipfile`."""
+    archive = zipfile.ZipFile(file)
+    for entry in archive.infolist():
+        if not entry.flag_bits & UTF8_FLAG and not entry.filename.isascii():
+            entry.filename = _decode_name(entry.filename)
+            archive.NameToInfo[entry.filename] = entry
+    return archive
+
+
+def _decode_name(name: str) -> str:
+    """Decode a name without the UTF-8 flag. macOS writes UTF-8 nonetheless, and Chinese Windows writes GB 2312."""
+    # In CP437, Chinese looks like box-drawing characters, which no real name has.
+    for encoding in ("utf-8", "gb2312") if BOX_DRAWING.search(name) else ("utf-8",):
+        with suppress(UnicodeError):
+            return name.encode("cp437").decode(encoding)
+    return name
 
 
 def read_start(archive: zipfile.ZipFile, entry: zipfile.ZipInfo, size: int) -> bytes:

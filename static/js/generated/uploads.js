@@ -49,6 +49,7 @@
  * A student's total, the part of it that is for generated `problems`, and their grades by the scenarios' IDs.
  * @typedef {object} GradedStudent
  * @property {string} name
+ * @property {boolean} is_late
  * @property {number} points
  * @property {number} problems
  * @property {{[key: string]: ScenarioGrade}} scenarios
@@ -74,6 +75,22 @@
  */
 
 /**
+ * Files that are all one student's. They count for the same `student` as the bundle whose number is `joins`.
+ * @typedef {object} FileBundle
+ * @property {number} number
+ * @property {number} joins
+ * @property {string} student
+ * @property {string[]} files
+ */
+
+/**
+ * Bundles that may or may not be one student's, and why.
+ * @typedef {object} AmbiguousFiles
+ * @property {string} says
+ * @property {FileBundle[]} bundles
+ */
+
+/**
  * The grades of an upload. The questions with the most wrong answers come first.
  *
  * `has_unsigned` says that the check of a signature has failed. An upload that `is_export` of a lecture or homework
@@ -85,6 +102,7 @@
  * @property {number} problems
  * @property {MissedQuestion[]} questions
  * @property {UnusedFile[]} unused
+ * @property {AmbiguousFiles[]} ambiguities
  * @property {string[]} notes
  * @property {boolean} has_unsigned
  * @property {boolean} is_export

@@ -9,6 +9,7 @@ import { readProgress, WORK_KEY } from "./progress.js";
 
 const VERSION = 1;
 const NAME_KEY = `${WORK_KEY}name`;
+const BROWSER_KEY = `${WORK_KEY}browser`;
 
 /**
  * One room of a scenario.
@@ -145,6 +146,17 @@ export function adoptTraces(traces) {
     }
   }
   for (const [room, { scenario, run }] of added) updateRun(scenario, room, run);
+}
+
+/** Return the random ID by which a grader tells this learner's files from a namesake's. */
+export function readBrowserId() {
+  const drawn = crypto.getRandomValues(new BigUint64Array(1))[0].toString(36);
+  try {
+    if (!localStorage.getItem(BROWSER_KEY)) localStorage.setItem(BROWSER_KEY, drawn);
+    return localStorage.getItem(BROWSER_KEY) ?? "";
+  } catch {
+    return "";
+  }
 }
 
 /** Return the name that the learner has last put on a file. */

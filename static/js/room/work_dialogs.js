@@ -13,7 +13,7 @@ import { html, render } from "../page/html.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
 import { shownPoints } from "../words/numbers.js";
 import { t, tc } from "../words/translate.js";
-import { adoptTraces, collectTraces, readName, saveName } from "./saved_work.js";
+import { adoptTraces, collectTraces, readBrowserId, readName, saveName } from "./saved_work.js";
 import { enter, NoRoom, openRoom } from "./session.js";
 
 /**
@@ -21,7 +21,7 @@ import { enter, NoRoom, openRoom } from "./session.js";
  * @param {string[]} traces
  * @returns {Promise<SavedWork>}
  */
-const packWork = (traces, name = "") => ask("POST", "/saved-work", { traces, name });
+const packWork = (traces, name = "") => ask("POST", "/saved-work", { traces, name, browser: readBrowserId() });
 
 /**
  * Download a file with a student's work, and say what it contains.
@@ -136,11 +136,15 @@ export async function showSaveDialog(lab, seat) {
         <p class="muted" role="status" ?hidden="${!status}">${status}</p>
         ${work && html`<ul aria-label="${t("Scenarios in the file")}">${work.scenarios.map(choice)}</ul>`}
         <label class="named">
-          ${t("Your name (optional)")}
-          <input class="input" autofocus autocomplete="name" maxlength="80" .value="${name}" @input="${rename}">
+          ${t("Your name")}
+          <input class="input" autofocus required pattern=".*\\S.*" autocomplete="name" maxlength="80"
+            .value="${name}" @input="${rename}">
         </label>
-        <p class="muted file-name" ?hidden="${!file}">${file && t("Hand in “{file}” as it is.", { file })}</p>
-        <p class="muted">${t("If your instructor gave you an address, work there. Work from elsewhere may not count.")}</p>
+        <p class="muted file-name" ?hidden="${!file || !name.trim()}">${file &&
+          t("Hand in “{file}” as it is.", { file })}</p>
+        <p class="muted">${t(
+          "If your instructor gave you an address, work there. Work from elsewhere may not count.",
+        )}</p>
         <p role="alert" ?hidden="${!problem}">${problem}</p>
         <footer>
           ${button(t("Save the file"), null, { type: "submit", look: "primary", icon: "download", disabled: !file })}

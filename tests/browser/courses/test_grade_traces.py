@@ -5,6 +5,7 @@ import re
 from playwright.sync_api import expect
 
 from tests.browser.axe import violations_in_both_themes
+from tests.grading.classes import saved_page, trace
 from tests.grading.sessions import current_session, signed, wrong
 
 
@@ -17,6 +18,8 @@ def test_from_the_home_page_to_a_csv_and_a_wrong_answer(page, server, tmp_path):
     }
     for name, content in handed_in.items():
         (tmp_path / f"{name}.trace.jsonl").write_bytes(content)
+    for file, scenario in (("a.html", "an-election"), ("b.html", "split-votes")):
+        (tmp_path / file).write_text(saved_page("Wei", [signed(trace(file, scenario), key).decode()]), encoding="utf-8")
 
     page.goto(server.url)
     page.get_by_role("navigation").get_by_role("link", name="Teach").click()
@@ -27,10 +30,13 @@ def test_from_the_home_page_to_a_csv_and_a_wrong_answer(page, server, tmp_path):
     with page.expect_file_chooser() as chooser:
         page.get_by_role("button", name="Choose a folder").click()
     chooser.value.set_files(tmp_path)
+    expect(page.get_by_role("rowheader", name="Wei (b.html)")).to_be_visible()
+    page.get_by_label("Whose is b.html?").select_option(label="The same student as a.html")
+    expect(page.get_by_role("rowheader", name="Wei")).to_have_count(1)
     with page.expect_download() as download:
         page.get_by_role("button", name="Download CSV").click()
     rows = [line.split(",") for line in download.value.path().read_text(encoding="utf-8-sig").splitlines()[1:]]
-    assert [(row[0], *row[-2:]) for row in rows] == [("Ada", "15", "15"), ("Ben", "11", "15"), ("Cleo", "0", "15")]
+    assert {row[0]: row[-2] for row in rows} == {"Ada": "15", "Ben": "11", "Cleo": "0", "Wei": "34"}
     expect(page.get_by_role("listitem").filter(has_text="Cleo.trace.jsonl")).to_contain_text("does not match")
     assert violations_in_both_themes(page) == []
 

@@ -137,6 +137,7 @@ def test_a_scenario_is_completed_with_the_native_digest(page, host, lesson, tmp_
     walk.expect_the_end()
 
     page.get_by_role("button", name="Save my work").click()
+    page.get_by_label("Your name").fill("Ada")
     with page.expect_download() as download:
         page.get_by_role("button", name="Save the file").click()
     work = Lab(page).save(download.value, tmp_path)

@@ -34,6 +34,7 @@ def _sheet(sheet: Sheet, naming: Naming) -> dict[str, Any]:
         "score": number(sheet.score),
         "possible": number(sheet.possible),
         "days_late": sheet.days_late,
+        **({"marked_late": True} if sheet.is_marked_late else {}),
         "scenarios": [
             {"scenario": scenario.id, "title": scenario.title, **_counted(sheet, scenario, result, naming)}
             for scenario, result in sheet.scenarios

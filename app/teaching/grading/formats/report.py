@@ -118,6 +118,9 @@ def _render(lessons: Sequence[LessonSection], title: str, naming: Naming, words:
         possible=sum(each.possible for each in sheets),
         created=max(each.created for each in sheets),
         days_late=max(each.days_late for each in sheets),
+        is_marked_late=any(each.is_marked_late for each in sheets),
+        # Only a lecture or homework, whose traces name a participant, knows when work was handed in.
+        is_saved=all(each.used and not any(trace.participant for trace in each.used) for each in sheets),
         policy=POLICY.format(nonce=nonce.decode()),
         nonce=nonce.decode(),
         icon=b64encode((static / "icon.svg").read_bytes()).decode(),

@@ -62,7 +62,7 @@ def _row(sheet: Sheet, naming: Naming) -> list[str]:
         f"{number(sheet.possible)}",
         f"{verified}/{len(sheet.assignment.scenarios)}",
         f"{len(sheet.results)}",
-        f"{sheet.days_late} d" if sheet.days_late else "",
+        f"{sheet.days_late} d" if sheet.days_late else "late" if sheet.is_marked_late else "",
         ", ".join(remarks),
     ]
 
@@ -127,15 +127,16 @@ def _cell(value: object) -> object:
 
 
 def totals_csv(book: Book, naming: Naming) -> str:
-    """Return a CSV with one row per student and lesson."""
-    header = ("student", "id", "login", "email", "lesson", "points", "possible")
+    """Return a CSV with one row per student and lesson. It has a column `late` if a platform has marked anybody so."""
+    header = ("student", "id", "login", "email", "lesson", "points", "possible", "late")
     rows = []
     for sheet in book.sheets:
         person = naming.person(sheet.student) if naming.with_names else Person("")
         points = number(sheet.score), number(sheet.possible)
         known = (naming.shown(sheet.student), person.id, person.login, person.email)
-        rows.append((*known, sheet.assignment.lesson, *points))
-    return csv_text([header, *rows])
+        rows.append((*known, sheet.assignment.lesson, *points, "late" if sheet.is_marked_late else ""))
+    has_late = any(sheet.is_marked_late for sheet in book.sheets)
+    return csv_text(row if has_late else row[:-1] for row in (header, *rows))
 
 
 def items_csv(book: Book, naming: Naming) -> str:

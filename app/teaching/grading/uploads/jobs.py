@@ -8,7 +8,7 @@ from base64 import b64encode
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Final, Generic, Literal, TypeVar, cast
+from typing import Annotated, Final, Generic, Literal, TypeVar, cast
 
 from pydantic import BaseModel, ConfigDict, Field
 
@@ -53,12 +53,21 @@ FILE_NAMES: Final[dict[Form, str]] = {
 class Choices(BaseModel):
     """The scenarios and traces that count. By default, those are all that were handed in with a valid signature.
 
-    `unsigned` is the rubric's key of that name. Ignoring the signatures is like giving the command no key.
+    `unsigned` is the rubric's key of that name. Ignoring the signatures is like giving the command no key. Each `join`
+    decides an ambiguity: `5-2` gives bundle 5 to the student of bundle 2, and `5-5` makes it a student of its own.
     """
 
     scenario: list[str] = Field(default_factory=list, max_length=200)
     unsigned: float | None = Field(None, ge=0, le=100)
     signatures: Literal["check", "ignore"] = "check"
+    join: list[Annotated[str, Field(pattern=r"^[0-9]{1,6}-[0-9]{1,6}$")]] = Field(
+        default_factory=list, max_length=1_000
+    )
+
+    @property
+    def joins(self) -> dict[int, int]:
+        """The decisions by the numbers of their bundles."""
+        return {int(bundle): int(joined) for bundle, joined in (each.split("-") for each in self.join)}
 
 
 class ExportRequest(BaseModel):
@@ -132,14 +141,14 @@ def grades(replayed: Replayed, choices: Choices, language: str) -> bytes:
     """Return the page's table as JSON."""
     everything = replayed.unpack(choices)
     counted = _counted(everything, choices)
-    document = overview_of(everything, counted, counted.grades(replayed.key, {}, with_names=True))
+    document = overview_of(everything, counted, counted.grades(replayed.key, {}, with_names=True, joins=choices.joins))
     document["notes"] += replayed.notes
     return json.dumps(translate(document, load_languages().words(language))).encode()
 
 
 def report(replayed: Replayed, choices: Choices, number: int) -> str:
     """Return the report of a sheet, with links to its replays."""
-    found = _counted(replayed.unpack(choices), choices).grades(replayed.key, {}, with_names=True)
+    found = _counted(replayed.unpack(choices), choices).grades(replayed.key, {}, with_names=True, joins=choices.joins)
     if not 0 <= number < len(found.book.sheets):
         raise _no_page()
     sheet = found.book.sheets[number]
@@ -162,7 +171,7 @@ def exported_file(replayed: Replayed, choices: Choices, wanted: ExportRequest, l
     try:
         roster, people = read_roster(wanted.roster) if wanted.roster else {}, people_in(gradebook) if gradebook else []
         found = _counted(replayed.unpack(choices), choices).grades(
-            replayed.key, roster, people, with_names=wanted.names
+            replayed.key, roster, people, with_names=wanted.names, joins=choices.joins
         )
         if wanted.form in SINGLE_LESSON_FORMATS and len({each.assignment.lesson for each in found.book.sheets}) > 1:
             raise ExportError(UploadTexts.one_lesson())

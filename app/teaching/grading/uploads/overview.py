@@ -6,6 +6,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from app.common.wire.uploads import (
+    AmbiguousFiles,
+    FileBundle,
     GradedStudent,
     MissedQuestion,
     ScenarioColumn,
@@ -21,6 +23,7 @@ from app.teaching.grading.formats.tables import comparison_notes
 from app.teaching.grading.formats.telling import number, result_says
 from app.teaching.grading.sheet import Sheet
 from app.teaching.grading.submissions import ClassGrades, Submissions, scenario_names
+from app.teaching.grading.submitters import Ambiguity
 from app.teaching.grading.texts import Grades
 from app.teaching.grading.uploads.texts import UploadTexts
 
@@ -31,7 +34,9 @@ def overview_of(everything: Submissions, counted: Submissions, grades: ClassGrad
     students: dict[str, GradedStudent] = {}
     for report, sheet in enumerate(book.sheets):
         name = naming.shown(sheet.student)
-        row = students.setdefault(sheet.student, {"name": name, "points": 0, "problems": 0, "scenarios": {}})
+        row = students.setdefault(
+            sheet.student, {"name": name, "is_late": sheet.is_marked_late, "points": 0, "problems": 0, "scenarios": {}}
+        )
         row["points"] = number(row["points"] + sheet.score)
         row["problems"] = number(row["problems"] + sum(each.points for each in sheet.problems) * sheet.scale)
         for scenario, result in sheet.scenarios:
@@ -45,10 +50,24 @@ def overview_of(everything: Submissions, counted: Submissions, grades: ClassGrad
         "problems": number(sum(each.problem_points * each.scale for each in assignments)),
         "questions": _missed_questions(book.sheets, {student: at for at, student in enumerate(students)}),
         "unused": _unused_files(counted, grades),
+        "ambiguities": [_ambiguous_files(each, grades) for each in grades.owned.ambiguities],
         "notes": [*grades.same_file_notes, *comparison_notes(book, naming)],
         "has_unsigned": any(each.signature in ("wrong", "missing") for each in counted.results),
         "is_export": counted.lecture is not None,
     }
+
+
+def _ambiguous_files(ambiguity: Ambiguity, grades: ClassGrades) -> AmbiguousFiles:
+    bundles = [
+        FileBundle(
+            number=each.number,
+            joins=each.joins,
+            student=grades.students_of(each),
+            files=[source.label for source in each.sources],
+        )
+        for each in ambiguity.bundles
+    ]
+    return {"says": ambiguity.says, "bundles": bundles}
 
 
 def _name(sheet: Sheet, scenario: Scenario) -> str:

@@ -12,6 +12,7 @@ import { muted } from "../shared/templates.js";
  * @property {string[]} scenarios empty for those that were handed in
  * @property {string} unsigned what those traces earn: "nothing", "percent", or everything because they are "unchecked"
  * @property {string} percent
+ * @property {Record<string, string>} joins the bundle whose student each bundle of files counts for, by their numbers
  */
 
 /**
@@ -22,16 +23,18 @@ export const choicesIn = (fields) => ({
   scenarios: fields.getAll("scenario"),
   unsigned: fields.get("signatures") === "ignore" ? "unchecked" : fields.has("unsigned") ? "percent" : "nothing",
   percent: fields.get("unsigned") ?? "100",
+  joins: Object.fromEntries(fields.getAll("join").map((pair) => pair.split("-"))),
 });
 
 /**
  * Return the choices as the query that the server's routes take.
  * @param {Choices} choices
  */
-export function queryOf({ scenarios, unsigned, percent }) {
+export function queryOf({ scenarios, unsigned, percent, joins }) {
   const fields = new URLSearchParams(scenarios.map((id) => ["scenario", id]));
   if (unsigned === "percent") fields.set("unsigned", percent);
   if (unsigned === "unchecked") fields.set("signatures", "ignore");
+  for (const pair of Object.entries(joins)) fields.append("join", pair.join("-"));
   return fields.toString();
 }
 

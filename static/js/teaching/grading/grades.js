@@ -15,6 +15,7 @@ import { shownDate } from "../../words/dates.js";
 import { shownPoints } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { muted } from "../shared/templates.js";
+import { ambiguityChoices } from "./ambiguities.js";
 import { queryOf, scenarioChoices, signatureChoices } from "./choices.js";
 import { openExport, saveTotals } from "./export.js";
 
@@ -124,7 +125,7 @@ function table(graded) {
   const rows = students.map((student, index) =>
     html`
       <tr>
-        <th scope="row">${student.name}</th>
+        <th scope="row">${student.name}${student.is_late && html`${" "}<span class="chip">${t("Late")}</span>`}</th>
         <td class="numeric num total">${shownPoints(student.points)}</td>
         ${columns.map((scenario) => cell(graded, index, scenario))}
         ${problems > 0 && html`<td class="numeric num">${shownPoints(student.problems)}</td>`}
@@ -228,6 +229,7 @@ export function gradesView(graded, { onChoice, onDiscard, run }, trouble) {
         ${listSection(t("Questions that most got wrong"), questions)}
       </div>
       <div>
+        ${ambiguityChoices(grades.ambiguities, choices, onChoice)}
         ${signatureChoices(grades, choices, onChoice)}
         ${listSection(t("Please check"), grades.notes.map((note) => html`<li>${note}</li>`))}
         ${unusedFiles([...status.refused, ...grades.unused])}

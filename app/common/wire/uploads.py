@@ -46,6 +46,7 @@ class ScenarioGrade(TypedDict):
     points: float
     possible: float
     is_verified: bool
+    is_unsigned: bool
     notes: list[str]
     report: int
     replay: str | None

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, replace
 
@@ -68,6 +69,14 @@ class Submissions:
         """The scenarios that have a trace and can count, as LESSON/SCENARIO in the order of the lessons."""
         found = {f"{result.lesson}/{result.scenario}" for result in self.results}
         return [name for name in scenario_names(self.assignments) if name in found]
+
+    def handed_in_by_most(self, joins: Mapping[int, int]) -> list[str]:
+        """Return the scenarios that more than half of the students handed in, or else the most common ones."""
+        traces, handed_in = owners_of(self.inventory, self.results, {}, joins=joins).traces, self.handed_in
+        pairs = {(student, name) for student, each in traces if (name := f"{each.lesson}/{each.scenario}") in handed_in}
+        counts = Counter(name for _, name in pairs)
+        needed = min(len({student for student, _ in pairs}) // 2 + 1, max(counts.values(), default=0))
+        return [name for name in handed_in if counts[name] >= needed]
 
     @property
     def sources(self) -> dict[str, Source]:

@@ -27,9 +27,11 @@ class Grades(Texts):
     counts_less_now = Text("under revision {revision} some of its goals or answers do not count")
     too_many_events = Text("it has {events} events; at most {limit} are replayed")
     replay_differs = Text("the replay differs at position {position}: {reason}")
-    wrong_signature = Text("the signature does not match: the trace was changed, or comes from another server")
-    no_signature = Text("the trace is not signed, so it is not as the lab saved it")
-    counts_partly = Text("it was recorded on another server, or its text was changed; it counts {percent} percent")
+    wrong_signature = Text(
+        "the signature does not match: the trace comes from another server, such as the student's own, or was changed"
+    )
+    no_signature = Text("the trace is unsigned, perhaps because it comes from the static site")
+    counts_partly = Text("this server did not sign it, so it counts {percent} percent")
     presented = Text("it is the run that the class was shown")
     recorded_by = Text("{name} recorded it")
     anonymous = Text("it does not say who recorded it")

@@ -40,6 +40,7 @@
  * @property {number} points
  * @property {number} possible
  * @property {boolean} is_verified
+ * @property {boolean} is_unsigned
  * @property {string[]} notes
  * @property {number} report
  * @property {string|null} replay

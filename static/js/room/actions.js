@@ -107,7 +107,7 @@ export function createSend(lab) {
     act_by_hand: (wanted) => actByHand(lab, wanted),
     recall: ({ step, acts }) => recall(lab, step, acts),
     show_end: ({ step }) => showEnd(lab, step),
-    open_step: ({ step }) => openStep(lab, step),
+    open_step: ({ step, isFromAddress }) => openStep(lab, step, isFromAddress),
     skip_question: (frame) => hurry(lab, frame),
     finish: (frame) => hurry(lab, frame),
     latest: () => showLatest(lab),

@@ -193,7 +193,7 @@ export const isFreePlay = ({ role, lesson, verbs, standing }) => role === "contr
 
 /**
  * Return whether the run is the user's own work on a lesson, which they can save as a file.
- * @param {Partial<ViewModel>} vm
+ * @param {Partial<Pick<ViewModel, "lesson"|"role"|"recorded"|"replay"|"inAssignment">>} vm
  */
 export const maySaveWork = ({ lesson, role, recorded, replay, inAssignment }) =>
   Boolean(lesson && role === "control" && !recorded && !replay && (!inAssignment || inAssignment.savesWork)) &&

@@ -288,7 +288,8 @@
  *   {type: "directive", text: string, at?: Anchor, accepted?: (step: {branch: string, position: number}) => void,
  *   refused?: () => void, isWhole?: boolean} |
  *   {type: "act", text: string, step: string, id: string, isOnce?: boolean} | {type: "show_end", step: string} |
- *   {type: "open_step", step: string} | {type: "skip_question", question: string} | {type: "finish"} | {type: "latest"} |
+ *   {type: "open_step", step: string, isFromAddress?: boolean} |
+ *   {type: "skip_question", question: string} | {type: "finish"} | {type: "latest"} |
  *   {type: "show_example", text: string} |
  *   {type: "act_by_hand", rest: string, id: string, from: number} |
  *   {type: "recall", step: string, acts: {id: string, text: string, ticked?: boolean}[]} |

@@ -52,9 +52,13 @@ def test_an_upload_gets_the_grades_and_files_of_the_command(served, tmp_path, ca
     path = upload(teacher, {"submissions.zip": content})
 
     grades = teacher.ask("GET", f"{path}/grades")
-    assert points_in(grades) == ({"ada": 34, "ben": 14, "cleo": 0, "dev": 0}, 34)
-    counted = {each["id"]: each["students"] for each in grades["scenarios"] if each["counts"]}
-    assert counted == {f"{LESSON}/{FIRST}": 4, f"{LESSON}/{SECOND}": 1}
+    assert points_in(grades) == ({"ada": 15, "ben": 14, "cleo": 0, "dev": 0}, 15)
+    counted = {each["id"]: (each["students"], each["counts"]) for each in grades["scenarios"] if each["students"]}
+    assert counted == {f"{LESSON}/{FIRST}": (4, True), f"{LESSON}/{SECOND}": (1, False)}
+    assert "timeouts” isn't ticked, so it earns no points for the 1 student who handed it in." in grades["notes"][0]
+    assert grades["students"][3]["scenarios"][f"{LESSON}/{FIRST}"]["notes"][0].startswith(
+        "Not verified: the trace is unsigned"
+    )
     assert [(each["file"].split(" > ")[1], each["says"][:27]) for each in grades["unused"]] == [
         ("cleo_3_30_a.trace.jsonl", "Not verified: the signature"),
         ("dev_4_40_a.trace.jsonl", "Not verified: the trace is "),
@@ -82,7 +86,9 @@ def test_an_upload_gets_the_grades_and_files_of_the_command(served, tmp_path, ca
     command += [str(tmp_path / "submissions.zip"), "--names", "--workers=1", "--lesson", LESSON, "--scenarios", FIRST]
     assert main(["grade", *command, "--format", "json"]) == 0
     assert export(teacher, path, f"{only_first}&unsigned=40", "json", roster=roster).decode() == capsys.readouterr().out
-    assert b"ada,,S1,ada@example.edu,34,34," in export(teacher, path, "", "moodle-csv", roster=roster)
+    assert b"ada,,S1,ada@example.edu,34,34," in export(
+        teacher, path, f"{only_first}&scenario={SECOND}", "moodle-csv", roster=roster
+    )
     assert teacher.refused("POST", f"{path}/export", {"form": "moodle-csv"}) == (422, "bad_export")
     reports = zipfile.ZipFile(io.BytesIO(export(teacher, path, "", "html")))
     assert reports.namelist() == ["ada.html", "ben.html", "cleo.html", "dev.html"]

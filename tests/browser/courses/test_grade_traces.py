@@ -33,14 +33,20 @@ def test_from_the_home_page_to_a_csv_and_a_wrong_answer(page, server, tmp_path):
     expect(page.get_by_role("rowheader", name="Wei (b.html)")).to_be_visible()
     page.get_by_label("Whose is b.html?").select_option(label="The same student as a.html")
     expect(page.get_by_role("rowheader", name="Wei")).to_have_count(1)
+    page.get_by_role("button", name="Download CSV").click()
+    question = page.get_by_role("dialog", name="What should unsigned files earn?")
+    question.get_by_label("Unsigned files earn").select_option("nothing")
+    with page.expect_download():
+        question.get_by_role("button", name="Continue").click()
+    page.reload()
     with page.expect_download() as download:
         page.get_by_role("button", name="Download CSV").click()
     rows = [line.split(",") for line in download.value.path().read_text(encoding="utf-8-sig").splitlines()[1:]]
-    assert {row[0]: row[-2] for row in rows} == {"Ada": "15", "Ben": "11", "Cleo": "0", "Wei": "34"}
+    assert {row[0]: row[-2] for row in rows} == {"Ada": "15", "Ben": "11", "Cleo": "0", "Wei": "15"}
     expect(page.get_by_role("listitem").filter(has_text="Cleo.trace.jsonl")).to_contain_text("does not match")
     assert violations_in_both_themes(page) == []
 
-    page.get_by_label("These traces earn").select_option("unchecked")
+    page.get_by_label("Unsigned files earn").select_option("unchecked")
     page.get_by_label("Split votes").check()
     page.reload()
     expect(page.get_by_role("button", name="Cleo, Leader election: 15")).to_be_visible()

@@ -91,6 +91,6 @@ def test_grades_explain_a_run_that_does_not_count(page: Page, own_server: Server
     page.get_by_role("link", name="Gradebook").click()
     expect(StaffPage(page).cells("Amara").last).to_have_text("0", timeout=GRADING_MS)
     StaffPage(page).cells("Amara").last.get_by_role("link").click()
-    expect(page.get_by_text("Leader election: Not signed: it was recorded on another server")).to_be_visible()
+    expect(page.get_by_text("Leader election: Not signed: this server did not sign it")).to_be_visible()
     # The page polls, and would report the server that stops after this test.
     page.close()

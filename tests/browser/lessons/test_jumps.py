@@ -76,6 +76,8 @@ def test_a_late_step_says_that_it_is_opening_and_earlier_history_arrives_when_it
     page.get_by_role("button", name="Skip", exact=True).wait_for()
     received.clear()
     jump(page, 4)
+    expect(page.get_by_role("dialog")).to_contain_text("If you hand in your work, skipping costs their points.")
+    page.get_by_role("button", name="Skip anyway").click()
     expect_step(page, 4)
     expect(page.locator(".step-wait")).to_be_hidden()
     assert "Opening step 4" in page.evaluate("window.waited")

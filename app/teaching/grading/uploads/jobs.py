@@ -51,7 +51,7 @@ FILE_NAMES: Final[dict[Form, str]] = {
 
 
 class Choices(BaseModel):
-    """The scenarios and traces that count. By default, those are all that were handed in with a valid signature.
+    """The scenarios and traces that count. By default, those are the signed traces of what most students handed in.
 
     `unsigned` is the rubric's key of that name. Ignoring the signatures is like giving the command no key. Each `join`
     decides an ambiguity: `5-2` gives bundle 5 to the student of bundle 2, and `5-5` makes it a student of its own.
@@ -143,6 +143,9 @@ def grades(replayed: Replayed, choices: Choices, language: str) -> bytes:
     counted = _counted(everything, choices)
     document = overview_of(everything, counted, counted.grades(replayed.key, {}, with_names=True, joins=choices.joins))
     document["notes"] += replayed.notes
+    if not choices.scenario and everything.lecture is None:
+        left_out = (each for each in document["scenarios"] if each["students"] and not each["counts"])
+        document["notes"] += [UploadTexts.not_ticked(title=each["title"], count=each["students"]) for each in left_out]
     return json.dumps(translate(document, load_languages().words(language))).encode()
 
 
@@ -192,7 +195,7 @@ def _counted(submissions: Submissions, choices: Choices) -> Submissions:
     if submissions.lecture is not None:
         return submissions
     try:
-        return submissions.only(choices.scenario or submissions.handed_in)
+        return submissions.only(choices.scenario or submissions.handed_in_by_most(choices.joins))
     except RubricError as error:
         raise RequestError("unknown_scenario", as_sentence(str(error)), where="scenario", status=404) from None
 

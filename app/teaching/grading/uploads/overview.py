@@ -52,7 +52,9 @@ def overview_of(everything: Submissions, counted: Submissions, grades: ClassGrad
         "unused": _unused_files(counted, grades),
         "ambiguities": [_ambiguous_files(each, grades) for each in grades.owned.ambiguities],
         "notes": [*grades.same_file_notes, *comparison_notes(book, naming)],
-        "has_unsigned": any(each.signature in ("wrong", "missing") for each in counted.results),
+        "has_unsigned": any(
+            each.signature in ("wrong", "missing") and each.status != "not_graded" for each in counted.results
+        ),
         "is_export": counted.lecture is not None,
     }
 
@@ -105,6 +107,7 @@ def _grade(sheet: Sheet, scenario: Scenario, result: Result, report: int) -> Sce
         "points": number(combined.points * sheet.scale),
         "possible": number(sheet.assignment.possible(scenario) * sheet.scale),
         "is_verified": result.verified,
+        "is_unsigned": result.signature in ("wrong", "missing"),
         "notes": [result_says(result), *result.claims],
         "report": report,
         "replay": _replay(combined.main),

@@ -15,6 +15,9 @@ class UploadTexts(Texts):
     not_a_trace = Text("This is not a trace, and contains none.")
     not_replayed = Text("replaying it takes too long for this page; orbital-raft grade has no time limit")
     no_worker = Text("the server was too busy to replay it; upload it again")
+    not_ticked = Text(
+        "“{title}” isn't ticked, so it earns no points for the {count:student|students} who handed it in."
+    )
     grading_ignored = Text("{file} is ignored, and the lessons' own points apply: {reason}")
 
     unknown = Text("These files have been deleted from the server. Upload them again.")

@@ -6,6 +6,7 @@ import { ask, WAIT } from "../lab.js";
 import { openQuestion, pausedAct } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { countDone, doneBefore, withAct } from "../acted.js";
+import { confirmJump, isGradedAlone } from "../jumps.js";
 import { interventionLines } from "../lines.js";
 import { goTo, lastIntervention } from "./branches.js";
 import { mayAct, notifyUnavailable } from "./guards.js";
@@ -233,8 +234,9 @@ function restartStep(lab, step) {
  * Ask the room to open any lesson step. The lesson turns to it when the room has got there.
  * @param {Lab} lab
  * @param {string} step
+ * @param {boolean} [isFromAddress]
  */
-export function openStep(lab, step) {
+export function openStep(lab, step, isFromAddress = false) {
   const open = (/** @type {string} */ step) => {
     lab.dismiss();
     if (ask(lab, { type: "open_step", step })) sync(lab);
@@ -242,8 +244,8 @@ export function openStep(lab, step) {
     lab.changed();
   };
   if (!mayAct(lab)) return;
-  const { confirmJump } = lab.uiState.inAssignment ?? {};
-  if (confirmJump) confirmJump(lab, step, open);
+  const confirm = isGradedAlone(lab, isFromAddress) ? confirmJump : lab.uiState.inAssignment?.confirmJump;
+  if (confirm) confirm(lab, step, open);
   else open(step);
 }
 

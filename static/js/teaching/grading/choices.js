@@ -4,13 +4,15 @@
 
 import { html } from "../../page/html.js";
 import { t } from "../../words/translate.js";
+import { openDialog } from "../shared/dialog.js";
 import { checkbox, field, fieldRow } from "../shared/fields.js";
 import { muted } from "../shared/templates.js";
 
 /**
  * @typedef {object} Choices
- * @property {string[]} scenarios empty for those that were handed in
- * @property {string} unsigned what those traces earn: "nothing", "percent", or everything because they are "unchecked"
+ * @property {string[]} scenarios empty for those that most students handed in
+ * @property {string} unsigned what those traces earn: "nothing", "percent", or everything because they are "unchecked".
+ *   It is empty until the instructor has chosen, and they earn nothing meanwhile.
  * @property {string} percent
  * @property {Record<string, string>} joins the bundle whose student each bundle of files counts for, by their numbers
  */
@@ -21,7 +23,9 @@ import { muted } from "../shared/templates.js";
  */
 export const choicesIn = (fields) => ({
   scenarios: fields.getAll("scenario"),
-  unsigned: fields.get("signatures") === "ignore" ? "unchecked" : fields.has("unsigned") ? "percent" : "nothing",
+  unsigned: fields.has("unsigned")
+    ? "percent"
+    : { ignore: "unchecked", check: "nothing" }[fields.get("signatures") ?? ""] ?? "",
   percent: fields.get("unsigned") ?? "100",
   joins: Object.fromEntries(fields.getAll("join").map((pair) => pair.split("-"))),
 });
@@ -34,6 +38,7 @@ export function queryOf({ scenarios, unsigned, percent, joins }) {
   const fields = new URLSearchParams(scenarios.map((id) => ["scenario", id]));
   if (unsigned === "percent") fields.set("unsigned", percent);
   if (unsigned === "unchecked") fields.set("signatures", "ignore");
+  if (unsigned === "nothing") fields.set("signatures", "check");
   for (const pair of Object.entries(joins)) fields.append("join", pair.join("-"));
   return fields.toString();
 }
@@ -71,6 +76,36 @@ export function scenarioChoices({ scenarios, is_export }, choices, onChoice) {
   );
 }
 
+const explainUnsigned = () =>
+  muted(t(
+    "Files from the static site or from a student’s own computer don’t have this server’s signature. Neither do edited files, and the server can’t tell them apart. The replay still proves what the cluster did, but not the name, the answers or the times.",
+  ));
+
+/**
+ * @param {Pick<Choices, "unsigned"|"percent">} state
+ * @param {() => unknown} onChoice
+ */
+function unsignedFields(state, onChoice) {
+  function changePercent() {
+    state.percent = String(Math.min(100, Math.max(0, Number(state.percent))));
+    onChoice();
+  }
+  return fieldRow(
+    field(t("Unsigned files earn"), state, "unsigned", {
+      choices: {
+        ...(!state.unsigned && { "": t("Choose…") }),
+        unchecked: t("all their points"),
+        percent: t("a percentage of their points"),
+        nothing: t("no points"),
+      },
+      required: true,
+      onInput: onChoice,
+    }),
+    state.unsigned === "percent" &&
+      field(t("Percentage"), state, "percent", { type: "number", max: 100, required: true, onChange: changePercent }),
+  );
+}
+
 /**
  * @param {UploadGrades} grades
  * @param {Choices} choices
@@ -78,28 +113,32 @@ export function scenarioChoices({ scenarios, is_export }, choices, onChoice) {
  */
 export function signatureChoices({ has_unsigned, is_export }, choices, onChoice) {
   if (is_export || !(has_unsigned || choices.unsigned === "unchecked")) return null;
-  function changePercent() {
-    choices.percent = String(Math.min(100, Math.max(0, Number(choices.percent))));
-    onChoice();
-  }
   return html`
     <section class="unsigned card">
-      <h2>${t("Some traces were not signed by this server")}</h2>
-      ${muted(t(
-        "A student has either edited such a trace, or saved it somewhere else: on their own computer, on another server or on the static site. The server cannot tell which. The replay still proves what the cluster did, but not the name, the answers or the times.",
-      ))}
-      ${fieldRow(
-        field(t("These traces earn"), choices, "unsigned", {
-          choices: {
-            nothing: t("no points"),
-            percent: t("a percentage of their points"),
-            unchecked: t("all their points: do not check signatures"),
-          },
-          onInput: onChoice,
-        }),
-        choices.unsigned === "percent" &&
-          field(t("Percentage"), choices, "percent", { type: "number", max: 100, onChange: changePercent }),
-      )}
+      <h2>${t("Some files are unsigned")}</h2>
+      ${explainUnsigned()}
+      ${unsignedFields(choices, onChoice)}
     </section>
   `;
+}
+
+/**
+ * Start a download. If the instructor has yet to choose what unsigned files earn, ask that first.
+ * @param {UploadGrades} grades
+ * @param {Choices} choices
+ * @param {() => unknown} onChoice
+ * @param {() => unknown} download
+ */
+export function askBeforeDownload({ has_unsigned, is_export }, choices, onChoice, download) {
+  if (is_export || !has_unsigned || choices.unsigned) return void download();
+  const state = { unsigned: "", percent: choices.percent };
+  openDialog(t("What should unsigned files earn?"), {
+    fields: (draw) => [explainUnsigned(), unsignedFields(state, draw)],
+    submit: t("Continue"),
+    async onSubmit() {
+      Object.assign(choices, state);
+      await onChoice();
+    },
+    onDone: download,
+  });
 }

@@ -16,7 +16,7 @@ import { shownPoints } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { muted } from "../shared/templates.js";
 import { ambiguityChoices } from "./ambiguities.js";
-import { queryOf, scenarioChoices, signatureChoices } from "./choices.js";
+import { askBeforeDownload, queryOf, scenarioChoices, signatureChoices } from "./choices.js";
 import { openExport, saveTotals } from "./export.js";
 
 /** @typedef {{id: string, choices: Choices, status: UploadStatus, grades: UploadGrades, isUpdating?: boolean}} Graded */
@@ -103,7 +103,11 @@ function cell(graded, student, scenario) {
   const grade = scenarios[scenario.id];
   if (!grade) return html`<td class="numeric faint"><span role="img" aria-label="${t("Not handed in")}">–</span></td>`;
   const points = shownPoints(grade.points);
-  const label = grade.is_verified ? points : t("{points}, not verified", { points });
+  const label = grade.is_verified
+    ? points
+    : grade.is_unsigned
+    ? t("{points}, unsigned", { points })
+    : t("{points}, not verified", { points });
   return html`
     <td class="numeric">
       <button type="button" class="${classes("num", !grade.is_verified && "status-failed")}"
@@ -201,7 +205,8 @@ export const unusedFiles = (files) =>
  */
 export function gradesView(graded, { onChoice, onDiscard, run }, trouble) {
   const { id, choices, status, grades } = graded;
-  const exportPath = `/uploads/${id}/export?${queryOf(choices)}`;
+  const exportPath = () => `/uploads/${id}/export?${queryOf(choices)}`;
+  const download = (/** @type {() => unknown} */ start) => () => askBeforeDownload(grades, choices, onChoice, start);
   const disabled = grades.students.length === 0;
   const kept = { count: grades.students.length, date: shownDate(status.expires_at) };
   const questions = grades.questions.slice(0, MAX_QUESTIONS).map((question) => missedQuestion(graded, question));
@@ -212,12 +217,12 @@ export function gradesView(graded, { onChoice, onDiscard, run }, trouble) {
         ${muted(t("{count:student|students}. The server keeps the files and grades until {date}.", kept))}
       </div>
       <div class="course-actions">
-        ${button(t("Download CSV"), () => run(() => saveTotals(exportPath)), {
+        ${button(t("Download CSV"), download(() => run(() => saveTotals(exportPath()))), {
           look: "primary",
           icon: "download",
           disabled,
         })}
-        ${button(t("Other formats…"), () => openExport(exportPath), { disabled })}
+        ${button(t("Other formats…"), download(() => openExport(exportPath())), { disabled })}
         ${button(t("Delete, and grade other files"), onDiscard)}
       </div>
     </header>

@@ -6,7 +6,7 @@
 
 import { at } from "../../page/base.js";
 import { ApiError, ask as askServer, withErrorNotice } from "../../api/client.js";
-import { confirmJump } from "../shared/jumps.js";
+import { confirmJump } from "../../room/jumps.js";
 import { createBar } from "../shared/status_bar.js";
 import { courseCrumbs } from "../shared/way_back.js";
 import { problemUrl } from "../../practice/exercises.js";

@@ -291,7 +291,7 @@ export function createLessonPanel(root, draw, send, read) {
     url.searchParams.delete("step");
     history.replaceState(history.state, "", url);
     // Actions must not be sent in the middle of drawing.
-    queueMicrotask(() => send({ type: "open_step", step }));
+    queueMicrotask(() => send({ type: "open_step", step, isFromAddress: true }));
   }
 
   /**

@@ -14,7 +14,7 @@ import { ApiError, ask, withErrorNotice } from "../../../api/client.js";
 import { dashboardOf, labOf, lecturePath } from "../../shared/addresses.js";
 import { createBadge } from "./badge.js";
 import { createBar } from "../../shared/status_bar.js";
-import { confirmJump } from "../../shared/jumps.js";
+import { confirmJump } from "../../../room/jumps.js";
 import { courseCrumbs, courseUrl } from "../../shared/way_back.js";
 import { Ballots } from "./ballots.js";
 import { LectureSocket } from "../socket.js";

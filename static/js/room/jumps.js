@@ -1,13 +1,20 @@
 // The question before a student jumps past predictions that can still earn points.
 
-/** @import { Lab } from "../../room/lab.js" */
+/** @import { Scenario } from "../views/lesson/scenario.js" */
+/** @import { Lab } from "./lab.js" */
 
-import { button } from "../../page/buttons.js";
-import { showDialog } from "../../page/dialog.js";
-import { html } from "../../page/html.js";
-import { scenarioOf } from "../../views/lesson/scenario.js";
-import { shownPoints } from "../../words/numbers.js";
-import { t } from "../../words/translate.js";
+import { button } from "../page/buttons.js";
+import { showDialog } from "../page/dialog.js";
+import { html } from "../page/html.js";
+import { fetchSheet } from "../page/load_stylesheet.js";
+import { isProjecting } from "../page/projector.js";
+import { isCompactLab } from "../page/shell.js";
+import { maySaveWork } from "../state/view_model.js";
+import { shownPoints } from "../words/numbers.js";
+import { t } from "../words/translate.js";
+
+/** @type {Promise<void>|undefined} */
+let sheet;
 
 /**
  * Return the steps before one whose predictions the student has yet to make, with their points if those are known.
@@ -15,7 +22,7 @@ import { t } from "../../words/translate.js";
  * @param {string} target the ID of a step
  */
 function openPredictions({ uiState: { lesson, questions, shownOutcomes, lockedAnswers, inAssignment } }, target) {
-  const steps = scenarioOf(lesson)?.steps ?? [];
+  const steps = /** @type {Scenario|undefined} */ (lesson?.scenario)?.steps ?? [];
   return steps.slice(0, Math.max(0, steps.findIndex(({ id }) => id === target))).flatMap((step, at) => {
     const question = step.question ?? "";
     const isSettled = shownOutcomes?.includes(question) || lockedAnswers?.[question];
@@ -26,12 +33,24 @@ function openPredictions({ uiState: { lesson, questions, shownOutcomes, lockedAn
 }
 
 /**
+ * Return whether a jump can cost points in the work that a student saves alone.
+ * @param {Lab} lab
+ * @param {boolean} isFromAddress
+ */
+export function isGradedAlone({ uiState }, isFromAddress) {
+  // Links to a step are on the scenario's page, which has shown the answers. Only a run that is under way is protected.
+  const isUnderWay = [...uiState.questions.values()].some(({ state }) => state !== "open");
+  const isAlone = !uiState.inAssignment && !isProjecting() && !isCompactLab();
+  return isAlone && maySaveWork(uiState) && (isUnderWay || !isFromAddress);
+}
+
+/**
  * Open a step. If that would cost points, first offer the earliest question that is still open.
  * @param {Lab} lab
  * @param {string} target
  * @param {(step: string) => void} open
  */
-export function confirmJump(lab, target, open) {
+export async function confirmJump(lab, target, open) {
   const skipped = openPredictions(lab, target);
   if (skipped.length === 0) return open(target);
   const [first] = skipped;
@@ -41,7 +60,11 @@ export function confirmJump(lab, target, open) {
       points: shownPoints(points),
       total: shownPoints(lab.uiState.inAssignment?.total ?? 0),
     })
-    : t("If the lecture is graded, skipping costs their points.");
+    : lab.uiState.inAssignment
+    ? t("If the lecture is graded, skipping costs their points.")
+    : t("If you hand in your work, skipping costs their points.");
+  // A lecture or homework has loaded the dialog's style sheet already.
+  if (!lab.uiState.inAssignment) await (sheet ??= fetchSheet("lecture_move"));
   const choose = (/** @type {string|null} */ step) => () => {
     dialog.close();
     if (step !== null) open(step);

@@ -1,6 +1,7 @@
 // The open homework that this browser has visited, so that the public copy of a scenario can say that it does not count.
 
 import { at } from "./base.js";
+import { readJson, writeJson } from "./storage.js";
 
 const KEY = "orbital-raft.assigned";
 /** The time for which homework is remembered after its due date, or after the last visit if that is later. */
@@ -10,23 +11,12 @@ const KEEP_MS = 7 * 86_400_000;
 
 /** @returns {Assigned[]} */
 function read() {
-  try {
-    return JSON.parse(localStorage.getItem(KEY) ?? "[]").filter((/** @type {Assigned} */ each) =>
-      each.until > Date.now()
-    );
-  } catch {
-    return [];
-  }
+  const all = readJson(KEY);
+  return Array.isArray(all) ? all.filter((each) => each?.until > Date.now()) : [];
 }
 
 /** @param {Assigned[]} all */
-function save(all) {
-  try {
-    localStorage.setItem(KEY, JSON.stringify(all));
-  } catch {
-    // The reminder is optional, and a frame of a learning platform may have no storage.
-  }
-}
+const save = (all) => void writeJson(KEY, all);
 
 /** @param {string} id */
 export const forgetAssigned = (id) => save(read().filter((each) => each.id !== id));

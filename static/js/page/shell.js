@@ -2,6 +2,8 @@
 
 /** @import { Layout, Panel } from "../types/view.js" */
 
+import { readText, writeText } from "./storage.js";
+
 const root = () => document.documentElement;
 
 /**
@@ -32,11 +34,7 @@ export function remember(name, value) {
  * @param {string} name
  */
 export function loadPreference(name) {
-  try {
-    return localStorage.getItem(`orbital-raft.${name}`);
-  } catch {
-    return null;
-  }
+  return readText(`orbital-raft.${name}`);
 }
 
 /**
@@ -45,12 +43,7 @@ export function loadPreference(name) {
  * @param {string|null} value
  */
 export function save(name, value) {
-  try {
-    if (value === null) localStorage.removeItem(`orbital-raft.${name}`);
-    else localStorage.setItem(`orbital-raft.${name}`, value);
-  } catch {
-    // Without storage, the change still applies to this page.
-  }
+  writeText(`orbital-raft.${name}`, value);
 }
 
 /** Return whether the lab is part of another page, which decides what it shows. */

@@ -5,6 +5,8 @@
 /** @typedef {{type: string, level: number, seed: number, version?: number, review?: string}} Drawn */
 /** @typedef {{attempts: Attempt[], open: Drawn[]}} Practice */
 
+import { readText, writeJson, writeText } from "../page/storage.js";
+
 const KEY = "orbital-raft.practice";
 const VERSION = 1;
 const MAX_OPEN = 20;
@@ -86,35 +88,15 @@ export const withHint = (practice, problem) => ({
   open: practice.open.filter((each) => !isSameProblem(each, problem)),
 });
 
-/** @returns {Practice} */
-export function readPractice() {
-  try {
-    return parsePractice(localStorage.getItem(KEY));
-  } catch {
-    return parsePractice(null);
-  }
-}
+export const readPractice = () => parsePractice(readText(KEY));
 
 /**
  * Change the saved practice, and return whether it could be saved.
  * @param {(practice: Practice) => Practice} change
  */
-export function savePractice(change) {
-  try {
-    localStorage.setItem(KEY, JSON.stringify({ version: VERSION, ...change(readPractice()) }));
-    return true;
-  } catch {
-    return false;
-  }
-}
+export const savePractice = (change) => writeJson(KEY, { version: VERSION, ...change(readPractice()) });
 
-export function clearPractice() {
-  try {
-    localStorage.removeItem(KEY);
-  } catch {
-    // Storage is disabled, so there is nothing to delete.
-  }
-}
+export const clearPractice = () => void writeText(KEY, null);
 
 /**
  * Call `changed` when another tab practises, or when the browser restores this page after Back.

@@ -2,9 +2,11 @@
 
 /** @import { Goal } from "../generated/frames.js" */
 
+import { readText, storedKeys, writeJson, writeText } from "../page/storage.js";
+
 const KEY = "orbital-raft.progress";
 const TRACE_KEY = "orbital-raft.run.";
-/** The prefix of the keys of saved_work.js. */
+/** The prefix of the keys of saved_work.js and saved_attempts.js. */
 export const WORK_KEY = "orbital-raft.work.";
 const VERSION = 1;
 /** Maximum length of a saved trace. A longer run can only be resumed while its room exists. */
@@ -214,60 +216,29 @@ export function underWay({ last, scenarios }) {
   return open.sort(([, one], [, two]) => two.at_ms - one.at_ms)[0]?.[0] ?? null;
 }
 
-// Storage. Lessons also work in browsers that have it disabled.
+// Storage.
 
-/** @returns {Progress} */
-export function readProgress() {
-  try {
-    return progressIn(localStorage.getItem(KEY));
-  } catch {
-    return nothing();
-  }
-}
+export const readProgress = () => progressIn(readText(KEY));
 
 /** @param {(progress: Progress) => Progress} change */
-export function saveProgress(change) {
-  try {
-    localStorage.setItem(KEY, JSON.stringify(change(readProgress())));
-  } catch {
-    // Storage is full or disabled.
-  }
-}
+export const saveProgress = (change) => void writeJson(KEY, change(readProgress()));
 
 /**
  * Return the saved trace of a scenario's run, which is used if its room no longer exists.
  * @param {string} scenario
- * @returns {string|null}
  */
-export function readRun(scenario) {
-  try {
-    return localStorage.getItem(TRACE_KEY + scenario);
-  } catch {
-    return null;
-  }
-}
+export const readRun = (scenario) => readText(TRACE_KEY + scenario);
 
 /**
  * @param {string} scenario
  * @param {string|null} trace
  */
 export function saveRun(scenario, trace) {
-  try {
-    if (trace === null || trace.length > MAX_TRACE_LENGTH) localStorage.removeItem(TRACE_KEY + scenario);
-    else localStorage.setItem(TRACE_KEY + scenario, trace);
-  } catch {
-    // Storage is full or disabled.
-  }
+  writeText(TRACE_KEY + scenario, trace !== null && trace.length > MAX_TRACE_LENGTH ? null : trace);
 }
 
 export function clearProgress() {
-  try {
-    for (const key of Object.keys(localStorage)) {
-      if (key === KEY || key.startsWith(TRACE_KEY) || key.startsWith(WORK_KEY)) localStorage.removeItem(key);
-    }
-  } catch {
-    // Storage is disabled, so there is nothing to delete.
-  }
+  for (const key of [KEY, ...storedKeys(TRACE_KEY), ...storedKeys(WORK_KEY)]) writeText(key, null);
 }
 
 /**

@@ -5,6 +5,7 @@
 /** @import { Seat } from "./session.js" */
 
 import { ApiError, ask } from "../api/client.js";
+import { readJson, readText, storedKeys, writeJson, writeText } from "../page/storage.js";
 import { readProgress, WORK_KEY } from "./progress.js";
 
 const VERSION = 1;
@@ -29,12 +30,8 @@ const EMPTY = { traces: [], shown: [], locked: {} };
  * @returns {Record<string, Run>}
  */
 export function readRuns(scenario) {
-  try {
-    const { version, runs } = JSON.parse(localStorage.getItem(WORK_KEY + scenario) ?? "{}");
-    return version === VERSION ? { ...runs } : {};
-  } catch {
-    return {};
-  }
+  const { version, runs } = readJson(WORK_KEY + scenario) ?? {};
+  return version === VERSION ? { ...runs } : {};
 }
 
 /**
@@ -46,11 +43,7 @@ export function readRuns(scenario) {
 export function updateRun(scenario, room, changes) {
   const runs = readRuns(scenario);
   runs[room] = { ...EMPTY, ...runs[room], ...changes };
-  try {
-    localStorage.setItem(WORK_KEY + scenario, JSON.stringify({ version: VERSION, runs }));
-  } catch {
-    // Storage is full or disabled. The run keeps its key, and so is still fetched from its room.
-  }
+  writeJson(WORK_KEY + scenario, { version: VERSION, runs });
 }
 
 /**
@@ -117,13 +110,7 @@ export async function collectTraces(lesson, current) {
   return found;
 }
 
-function savedScenarios() {
-  try {
-    return Object.keys(localStorage).flatMap((key) => key.startsWith(WORK_KEY) ? key.slice(WORK_KEY.length) : []);
-  } catch {
-    return [];
-  }
-}
+const savedScenarios = () => storedKeys(WORK_KEY).map((key) => key.slice(WORK_KEY.length));
 
 /**
  * Add the traces of a file to this browser's work. A run that the browser knows already stays as it is.
@@ -150,29 +137,12 @@ export function adoptTraces(traces) {
 
 /** Return the random ID by which a grader tells this learner's files from a namesake's. */
 export function readBrowserId() {
-  const drawn = crypto.getRandomValues(new BigUint64Array(1))[0].toString(36);
-  try {
-    if (!localStorage.getItem(BROWSER_KEY)) localStorage.setItem(BROWSER_KEY, drawn);
-    return localStorage.getItem(BROWSER_KEY) ?? "";
-  } catch {
-    return "";
-  }
+  if (!readText(BROWSER_KEY)) writeText(BROWSER_KEY, crypto.getRandomValues(new BigUint64Array(1))[0].toString(36));
+  return readText(BROWSER_KEY) ?? "";
 }
 
 /** Return the name that the learner has last put on a file. */
-export function readName() {
-  try {
-    return localStorage.getItem(NAME_KEY) ?? "";
-  } catch {
-    return "";
-  }
-}
+export const readName = () => readText(NAME_KEY) ?? "";
 
 /** @param {string} name */
-export function saveName(name) {
-  try {
-    localStorage.setItem(NAME_KEY, name);
-  } catch {
-    // Storage is full or disabled.
-  }
-}
+export const saveName = (name) => void writeText(NAME_KEY, name);

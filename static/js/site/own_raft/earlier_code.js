@@ -1,6 +1,7 @@
 // The versions of a student's code that Start again or a file has replaced. They are kept in the browser's storage.
 
 import { html, render } from "../../page/html.js";
+import { readJson, writeJson } from "../../page/storage.js";
 import { shownTimestamp } from "../../words/dates.js";
 import { t } from "../../words/translate.js";
 
@@ -14,13 +15,8 @@ const MAX_VERSIONS = 10;
  * @returns {Version[]}
  */
 function read() {
-  try {
-    return JSON.parse(localStorage.getItem(KEY) ?? "[]").filter((/** @type {any} */ each) =>
-      typeof each?.code === "string"
-    );
-  } catch {
-    return [];
-  }
+  const versions = readJson(KEY);
+  return Array.isArray(versions) ? versions.filter((each) => typeof each?.code === "string") : [];
 }
 
 /** @param {Version} version */
@@ -51,13 +47,9 @@ export class EarlierCode {
    */
   keep(code) {
     const versions = [{ code, replaced_ms: Date.now() }, ...read().filter((version) => version.code !== code)];
-    try {
-      localStorage.setItem(KEY, JSON.stringify(versions.slice(0, MAX_VERSIONS)));
-    } catch {
-      return false;
-    }
+    const isStored = writeJson(KEY, versions.slice(0, MAX_VERSIONS));
     this.#draw();
-    return true;
+    return isStored;
   }
 
   #draw() {

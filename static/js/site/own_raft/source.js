@@ -3,6 +3,7 @@
 import { saveFile } from "../../page/download.js";
 import { largerThan } from "../../input/file_size.js";
 import { textOf } from "../../input/text_of_file.js";
+import { hasStorage, readText, writeText } from "../../page/storage.js";
 import { t } from "../../words/translate.js";
 import { EarlierCode } from "./earlier_code.js";
 import { protectCode } from "../storage.js";
@@ -58,12 +59,8 @@ export function markLineOf(says) {
 }
 
 function save() {
-  try {
-    localStorage.setItem(KEY, editor.value);
-    byId("saved").textContent = t("Saved");
-  } catch {
-    byId("saved").textContent = t("Not saved. Download your code before you leave.");
-  }
+  const isStored = writeText(KEY, editor.value);
+  byId("saved").textContent = isStored ? t("Saved") : t("Not saved. Download your code before you leave.");
 }
 
 /** @param {string} text */
@@ -77,11 +74,8 @@ function replaceCode(text) {
   editor.value = text;
 }
 
-try {
-  editor.load(localStorage.getItem(KEY) ?? starter);
-} catch {
-  save();
-}
+editor.load(readText(KEY) ?? starter);
+if (!hasStorage()) save();
 editor.addEventListener("edit", save);
 protectCode(editor);
 // Follow another tab, so that the next key here does not overwrite what was typed there.

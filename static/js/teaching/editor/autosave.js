@@ -4,6 +4,7 @@
 
 import { ApiError } from "../../api/client.js";
 import { api } from "../courses/page.js";
+import { readJson, writeJson, writeText } from "../../page/storage.js";
 
 const DELAY_MS = 600;
 const RETRY_MS = 5_000;
@@ -85,25 +86,16 @@ export class Autosave {
 
   /** Return unsaved contents from an earlier visit, unless somebody has saved others since. */
   #readBackup() {
-    try {
-      const { versions, content } = JSON.parse(localStorage.getItem(this.#key) ?? "{}");
-      return versions?.includes(this.version) ? /** @type {Draft|LessonFolder} */ (content) : null;
-    } catch {
-      return null;
-    }
+    const { versions, content } = readJson(this.#key) ?? {};
+    return Array.isArray(versions) && versions.includes(this.version)
+      ? /** @type {Draft|LessonFolder} */ (content)
+      : null;
   }
 
+  /** A frame of a learning platform may have no storage. The page warns before it is left with unsaved changes. */
   #writeBackup() {
-    try {
-      if (this.isDirty) {
-        localStorage.setItem(
-          this.#key,
-          JSON.stringify({ versions: [this.version, this.#next], content: this.content }),
-        );
-      } else localStorage.removeItem(this.#key);
-    } catch {
-      // A frame of a learning platform may have no storage. The page warns before it is left with unsaved changes.
-    }
+    if (this.isDirty) writeJson(this.#key, { versions: [this.version, this.#next], content: this.content });
+    else writeText(this.#key, null);
   }
 }
 

@@ -1,5 +1,7 @@
 // Starts a demonstration in exactly one of the presenter's labs. If two played it, the class would follow both.
 
+import { readText, writeText } from "../../../page/storage.js";
+
 const KEY = "orbital-raft.autoplay";
 /** The time for the students' pages to load. A lab without the focus waits longer, so that one with the focus plays. */
 const DELAY_MS = { focused: 2500, other: 3500 };
@@ -9,11 +11,7 @@ const DELAY_MS = { focused: 2500, other: 3500 };
  * @param {string} id of the lecture
  */
 export function requestAutoplay(id) {
-  try {
-    localStorage.setItem(KEY, id);
-  } catch {
-    // Without storage, the presenter presses the button.
-  }
+  writeText(KEY, id);
 }
 
 /**
@@ -23,12 +21,8 @@ export function requestAutoplay(id) {
  */
 export function autoplay(id, play) {
   setTimeout(() => {
-    try {
-      if (document.hidden || localStorage.getItem(KEY) !== id) return;
-      localStorage.removeItem(KEY);
-    } catch {
-      return;
-    }
+    if (document.hidden || readText(KEY) !== id) return;
+    writeText(KEY, null);
     play();
   }, document.hasFocus() ? DELAY_MS.focused : DELAY_MS.other);
 }

@@ -52,6 +52,12 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument(
         "--scenarios", metavar="IDS", type=_names, help="count only these scenarios, separated by commas (all)"
     )
+    parser.add_argument(
+        "--problems",
+        metavar="PERCENT",
+        type=whole_number(0, 100),
+        help="the share of the points for the generated problems in saved work; homework gives them 80 (0)",
+    )
     parser.add_argument("--format", default="table", choices=FORMATS, dest="form", help="what to write (table)")
     parser.add_argument("--out", metavar="PATH", help="where to (stdout); a folder where each student gets a file")
     add_lesson_options(parser)
@@ -143,7 +149,25 @@ def _replay(chosen: argparse.Namespace, key: bytes | None) -> Submissions:
         with pool_of(chosen) as pool, ProgressBar("traces") as bar:
             results = grade_all(grader, inventory.traces, pool.workers, bar.update, pool.executor)
     submissions = Submissions(inventory, assignments, lecture, results)
-    return submissions.only(chosen.scenarios) if chosen.scenarios else submissions
+    submissions = submissions.only(chosen.scenarios) if chosen.scenarios else submissions
+    return _with_problems(chosen, submissions) if lecture is None else submissions
+
+
+def _with_problems(chosen: argparse.Namespace, submissions: Submissions) -> Submissions:
+    """Judge the attempts at generated problems if --problems gives them points, or else mention that option."""
+    from app.teaching.grading.attempts import exercises_by_scenario, judge_files
+
+    files = submissions.inventory.with_attempts
+    if files and chosen.problems is None:
+        print_error(
+            "The answers to generated problems are not graded. To weigh them as in homework, add: --problems 80"
+        )
+    if not chosen.problems:
+        return submissions
+    if not files:
+        raise FileError("--problems: none of the files has answers to generated problems")
+    attempts = judge_files(exercises_by_scenario(submissions.assignments), files, chosen.workers)
+    return replace(submissions, attempts=attempts).with_problems(chosen.problems)
 
 
 def _check_scenarios(scenarios: Sequence[str] | None, assignments: Mapping[str, GradedLesson]) -> None:
@@ -168,6 +192,7 @@ def _warnings(chosen: argparse.Namespace, grades: ClassGrades) -> Iterator[str]:
         loose = tuple((student, result) for student, result in book.loose if result.reason != Grades.presented())
         yield from book_notes(replace(book, loose=loose), grades.naming)
     yield from grades.same_file_notes
+    yield from grades.problem_notes
     yield from grades.ambiguity_notes
     if any(len(each.bundles) > 1 for each in grades.owned.ambiguities):
         yield "To join or separate students, give each a subfolder of their own, or use the page Grade traces."

@@ -1,9 +1,10 @@
 """Random classes, whose students hand in saved work in the ways that people and platforms name and pack files."""
 
 import io
+import json
 import unicodedata
 import zipfile
-from dataclasses import dataclass, field
+from dataclasses import asdict, dataclass, field, replace
 from functools import cache
 from itertools import count
 from random import Random
@@ -11,8 +12,18 @@ from random import Random
 from app.common.languages import ENGLISH
 from app.lab.offline.page import SavedFile, packed_files, standalone_page
 from app.learning.lesson_tools.trial import right
-from tests.grading.sessions import FIRST, changed, session, wrong
+from app.learning.practice.documents import part_document
+from app.learning.practice.saved_attempts import SavedAttempt, write_attempts
+from app.teaching.grading.attempts import exercises_by_scenario
+from app.teaching.grading.judge import Grader
+from app.teaching.grading.sources import take_inventory
+from app.teaching.grading.submissions import Submissions
+from app.teaching.grading.work import grade_one
+from raft_core.practice import ProblemKey, for_challenge, pose
+from tests.grading.sessions import FIRST, LESSON, assignment, changed, graded, session, wrong
 
+EXERCISES = exercises_by_scenario({LESSON: assignment()})
+ELECTION = f"{LESSON}/{FIRST}"
 NAMES = (
     "Ada Lovelace",
     "José García",
@@ -56,20 +67,56 @@ class Student:
 
 @cache
 def _template():
-    values = {"name": "@name@", "browser": "@browser@", "title": "Raft", "scenarios": [], "recording": "@recording@"}
+    values = {
+        "name": "@name@",
+        "browser": "@browser@",
+        "title": "Raft",
+        "scenarios": [],
+        "attempts": 0,
+        "recording": "@recording@",
+    }
     return standalone_page("offline/saved_work.html", ENGLISH, "", **values)
 
 
-def saved_page(name, traces, browser=""):
+def saved_page(name, traces, browser="", attempts=()):
     """Return a file like those of Save my work. Those of version 0.10.0 have no `browser`, and may have no name."""
+    files = [SavedFile(f"run-{at}", "trace", "", each) for at, each in enumerate(traces)]
+    if attempts:
+        files.append(SavedFile("problems", "attempts", "", write_attempts([SavedAttempt(**each) for each in attempts])))
     page = _template().replace("@name@", name.replace("'", "&#39;")).replace("@browser@", browser)
-    return page.replace(
-        "@recording@", packed_files(SavedFile(f"run-{at}", "trace", "", each) for at, each in enumerate(traces))
-    )
+    return page.replace("@recording@", packed_files(files))
 
 
 def trace(room, scenario=FIRST, choose=right):
     return changed(session(scenario=scenario, participant="", choose=choose), "header", room=room)
+
+
+replay_once = cache(graded)
+
+
+class CachingGrader(Grader):
+    """A grader that replays runs only once if they differ in nothing but their rooms."""
+
+    def grade(self, file, content, signature=None):
+        room = json.loads(content.partition(b"\n")[0])["room"]
+        result = replay_once(changed(content.decode(), "header", room=""), key=None)
+        return replace(result, file=file, room=room, file_digest=room + result.file_digest)
+
+
+def submissions_in(*paths):
+    inventory, assignments = take_inventory(list(map(str, paths))), {LESSON: assignment()}
+    return Submissions(inventory, assignments, None, [grade_one(CachingGrader({}), each) for each in inventory.traces])
+
+
+def attempt(seed, respond=lambda part, _: part.solution, scenario=ELECTION):
+    """Return an attempt as a browser keeps it. It always claims to be correct."""
+    exercise, answers = EXERCISES[scenario], []
+    key = ProblemKey(exercise.type, exercise.level, 1_000 * seed)
+    part = pose(key := for_challenge(key, exercise.topic) if exercise.topic else key)
+    while part is not None:
+        answers.append({"digest": part_document(part)["digest"], "response": respond(part, None)})
+        part = part.judge(answers[-1]["response"]).next_part
+    return {"scenario": scenario, "key": asdict(key), "answers": answers, "correct": True, "at_s": seed}
 
 
 class _UnflaggedEntry(zipfile.ZipInfo):

@@ -111,7 +111,7 @@ def test_zip_of_several_traces_is_graded(autograder: Autograder) -> None:
     [
         (None, "No trace was handed in"),
         (b"junk", "Unreadable"),
-        (session().encode(), "not signed"),
+        (session().encode(), "is unsigned"),
         (signed(changed(session(), "end", position=7)), "Not verified"),
         (signed(session("raft-in-practice", "handing-over")), "only 'the-raft-algorithm' is graded"),
     ],

@@ -1,35 +1,11 @@
 """Every file counts for the student who handed it in, or the grader says that it cannot tell."""
 
-import json
-from dataclasses import replace
-from functools import cache
-
 import pytest
 
 from app.cli import main
-from app.teaching.grading.judge import Grader
 from app.teaching.grading.naming import read_roster
-from app.teaching.grading.sources import take_inventory
-from app.teaching.grading.submissions import Submissions
-from app.teaching.grading.work import grade_one
-from tests.grading.classes import LAYOUTS, RandomClass, saved_page, trace, zipped
-from tests.grading.sessions import FIRST, LESSON, assignment, changed, graded, wrong
-
-replay_once = cache(graded)
-
-
-class CachingGrader(Grader):
-    """A grader that replays runs only once if they differ in nothing but their rooms."""
-
-    def grade(self, file, content, signature=None):
-        room = json.loads(content.partition(b"\n")[0])["room"]
-        result = replay_once(changed(content.decode(), "header", room=""), key=None)
-        return replace(result, file=file, room=room, file_digest=room + result.file_digest)
-
-
-def submissions_in(*paths):
-    inventory, assignments = take_inventory(list(map(str, paths))), {LESSON: assignment()}
-    return Submissions(inventory, assignments, None, [grade_one(CachingGrader({}), each) for each in inventory.traces])
+from tests.grading.classes import LAYOUTS, RandomClass, saved_page, submissions_in, trace, zipped
+from tests.grading.sessions import FIRST, wrong
 
 
 def grades_of(tmp_path, files, roster=None, **options):

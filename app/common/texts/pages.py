@@ -146,6 +146,7 @@ class Pages(Texts):
     log_part = Text("{count:line|lines}, from {place}")
     saved_work = Text("Saved work")
     saved_points = Text("{points} of {possible} points")
+    saved_attempts = Text("The file also has your answers to {count:problem|problems}.")
     saved_work_use = Text("Hand in this file as it is. To watch or continue the work, drop the file on the lab.")
     saved_work_is_replayed = Text("A grader replays the runs in this file, and does not read the points above.")
     log_is_quoted = Text(

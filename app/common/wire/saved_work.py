@@ -18,6 +18,7 @@ class SavedScenario(TypedDict):
     possible: float
     trace: int
     is_signed: bool
+    has_problem: bool
 
 
 class SavedWork(TypedDict):

@@ -101,13 +101,16 @@ class UploadGrades(TypedDict):
     """The grades of an upload. The questions with the most wrong answers come first.
 
     `has_unsigned` says that the check of a signature has failed. An upload that `is_export` of a lecture or homework
-    says itself what counts. `problems` is the maximum for generated problems, which only an export has.
+    says itself what counts. `problems` is the maximum for generated problems. If some
+    file `has_attempts` at those, they give `problem_percent` of the points.
     """
 
     scenarios: list[ScenarioColumn]
     students: list[GradedStudent]
     possible: float
     problems: float
+    problem_percent: float
+    has_attempts: bool
     questions: list[MissedQuestion]
     unused: list[UnusedFile]
     ambiguities: list[AmbiguousFiles]

@@ -2,7 +2,8 @@
 
 It is a small page that says what it contains. Its traces are embedded as those of an offline page are, so that the
 graders and autograders of earlier releases read them too. The name is outside the signed traces. It is only what the
-student has typed, and must not pass for the identity that a lecture or homework signs.
+student has typed, and must not pass for the identity that a lecture or homework signs. The attempts at
+generated problems are a file of another format, which earlier graders skip.
 """
 
 from __future__ import annotations
@@ -26,6 +27,7 @@ from app.learning.judging.matching import best_replay, possible_versions
 from app.learning.judging.results import Result
 from app.learning.judging.verdicts import answers_of, goals_of
 from app.learning.lessons import Lesson, Scenario
+from app.learning.practice.saved_attempts import SavedAttempt, write_attempts
 from raft_core.trace.read import Trace
 
 MAX_STEPS: Final = 1_000_000
@@ -49,6 +51,7 @@ def save_work(
     signer: Signer,
     words: Words,
     browser: str = "",
+    attempts: Sequence[SavedAttempt] = (),
 ) -> SavedWork:
     """Replay some traces, and return their file. Raises RequestError. This is slow, so run it in a worker.
 
@@ -68,10 +71,18 @@ def save_work(
             scenarios.append(_summarize(assignment, own, titles.get(identity, own[0].scenario.title), is_ours))
     if not scenarios:
         raise RequestError("no_work", Errors.no_work_of_lesson(lesson.title), where="traces", status=422)
-    recording = packed_files(
-        SavedFile(f"run-{number}", "trace", f"run-{number}.trace.jsonl", text) for number, text in enumerate(texts, 1)
-    )
-    values = {"name": name, "browser": browser, "title": lesson.title, "scenarios": scenarios, "recording": recording}
+    files = [SavedFile(f"run-{at}", "trace", f"run-{at}.trace.jsonl", text) for at, text in enumerate(texts, 1)]
+    if attempts:
+        files.append(SavedFile("problems", "attempts", "attempts.json", write_attempts(attempts)))
+    recording = packed_files(files)
+    values = {
+        "name": name,
+        "browser": browser,
+        "title": lesson.title,
+        "scenarios": scenarios,
+        "attempts": len(attempts),
+        "recording": recording,
+    }
     page = standalone_page("offline/saved_work.html", words, recording, **values)
     return SavedWork(lesson=lesson.id, title=lesson.title, scenarios=scenarios, page=page)
 
@@ -115,4 +126,5 @@ def _summarize(assignment: GradedLesson, own: Sequence[_Replayed], title: str, i
         possible=round(assignment.possible(version) * assignment.scale, 2),
         trace=next(each.index for each in own if each.result is best.main),
         is_signed=is_ours,
+        has_problem=version.challenge is not None,
     )

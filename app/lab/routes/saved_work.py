@@ -22,20 +22,23 @@ from app.lab.live.opening import look_up_scenario
 from app.lab.offline.saved_work import save_work
 from app.lab.routes.bodies import parse_body
 from app.learning.judging.compile import assignment_of
+from app.learning.practice.saved_attempts import SavedAttempt
 from raft_core.trace.read import read_header
 
 MAX_TRACES: Final = 500
+MAX_ATTEMPTS: Final = 1_000
 EXAMPLE: Final = '{"traces": [".."], "name": ".."}'
 
 
 class SaveWorkRequest(BaseModel):
-    """The traces of one lesson, the name that the student has typed, and the random ID of their browser."""
+    """The traces and attempts of one lesson, the name that the student has typed, and the ID of their browser."""
 
     model_config = ConfigDict(extra="forbid", strict=True)
 
     traces: list[str] = Field(min_length=1, max_length=MAX_TRACES)
     name: str = Field("", max_length=80)
     browser: str = Field("", pattern="^[0-9a-z]{0,64}$")
+    attempts: list[SavedAttempt] = Field(default_factory=list, max_length=MAX_ATTEMPTS)
 
 
 def saved_work_router(context: LabContext) -> APIRouter:
@@ -60,9 +63,8 @@ def saved_work_router(context: LabContext) -> APIRouter:
             revisions = history.revisions(lesson.id, named)
             assignment, name = assignment_of(revisions[0], None, revisions), " ".join(body.name.split())
             workers = context.workers.for_visitor(address_of(request))
-            work = await workers.submit(
-                save_work, assignment, lesson, body.traces, name, context.signer, words, body.browser
-            )
+            arguments = assignment, lesson, body.traces, name, context.signer, words, body.browser, body.attempts
+            work = await workers.submit(save_work, *arguments)
         return JSONResponse(work, headers={"Cache-Control": "no-store"})
 
     return router

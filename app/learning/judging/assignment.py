@@ -40,7 +40,7 @@ class GradedLesson:
     """The graded scenarios of a lesson, in order, and their rubric.
 
     `others` are other revisions of the lesson whose traces are accepted too. The rubric applies to all of them.
-    `problem_points` is the maximum for generated problems, which only the server can grade.
+    `problem_points` is the maximum for generated problems, which autograders don't grade.
     """
 
     lesson: str

@@ -132,7 +132,7 @@ class Step:
 
 @dataclass(slots=True, frozen=True)
 class Challenge:
-    """The kind of practice problem that follows a scenario's last step. It is not graded."""
+    """The kind of practice problem that follows a scenario's last step."""
 
     type: str
     level: int = 1

@@ -12,6 +12,10 @@ MAX_TRIES: Final = 200
 """The maximum number of problems in an exercise that is graded by mastery. It bounds what one student can store."""
 MIN_STREAK_AT_LEVEL_1: Final = 6
 """The correct answers that graded mastery needs at level 1, whose problems often have only a few plausible answers."""
+LONG_TYPES: Final = ("puzzle", "be-the-server", "change-members")
+"""Types whose problems take minutes and cannot be guessed, so that one correct answer is enough."""
+SPARE_TRIES: Final = 1
+"""One slip costs nothing. A second spare problem would mostly help students who guess."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,6 +48,12 @@ class Exercise:
     window: int = 0
     topic: str = ""
     scenario: str = ""
+
+    @classmethod
+    def for_scenario(cls, scenario: str, role: str, type_name: str, level: int, topic: str = "") -> Exercise:
+        """Create an exercise that follows a scenario, with the rule of homework."""
+        needed = 1 if type_name in LONG_TYPES else 2
+        return cls(f"{scenario}.{role}", type_name, level, needed, needed + SPARE_TRIES, 0, topic, scenario)
 
     @classmethod
     def for_mastery(cls, type_name: str, level: int) -> Exercise:

@@ -9,14 +9,10 @@ from app.learning.judging.results import ProblemResult
 from app.learning.judging.rubric import Rubric
 from app.learning.lessons import Catalogue
 from app.learning.lessons.model import Scenario
-from app.learning.practice.exercises import AttemptOutcome, Exercise
+from app.learning.practice.exercises import LONG_TYPES, AttemptOutcome, Exercise
 from app.learning.practice.syllabus import DEFAULT_MINUTES, MINUTES
 from raft_core.practice import LEVELS, MISCONCEPTIONS, TYPES
 
-LONG_TYPES: Final = ("puzzle", "be-the-server", "change-members")
-"""Types whose problems take minutes and cannot be guessed, so that one correct answer is enough."""
-SPARE_TRIES: Final = 1
-"""One slip costs nothing. A second spare problem would mostly help students who guess."""
 OPTIONAL_TYPES: Final = ("retries", "what-breaks", "choose-timeouts")
 """Types that go beyond what any one scenario teaches. Instructors can set them in quizzes and practice sets."""
 PRACTICE_LEVELS: Final = (1, 2)
@@ -33,19 +29,23 @@ def exercises_for(scenarios: Sequence[Scenario], catalogue: Catalogue) -> list[E
         levels = [(name, level) for at, name, level in taught if at == scenario.id and name != challenge.type]
         if levels:
             name, level = max(levels, key=lambda each: each[1])
-            found.append(_exercise(scenario, "practice", name, level))
-        found.append(_exercise(scenario, "challenge", challenge.type, challenge.level, challenge.topic))
+            found.append(Exercise.for_scenario(scenario.id, "practice", name, level))
+        found.append(Exercise.for_scenario(scenario.id, "challenge", challenge.type, challenge.level, challenge.topic))
     return found
+
+
+def challenges_for(scenarios: Sequence[Scenario]) -> list[Exercise]:
+    """Return the exercises of a student who works alone: the closing challenge of each scenario that has one."""
+    return [
+        Exercise.for_scenario(scenario.id, "challenge", challenge.type, challenge.level, challenge.topic)
+        for scenario in scenarios
+        if (challenge := scenario.challenge) is not None and challenge.type in TYPES and challenge.level in LEVELS
+    ]
 
 
 def estimate_minutes(exercises: Iterable[Exercise]) -> float:
     """Return how long the exercises take a student who makes no mistake."""
     return sum(each.needed * MINUTES.get(each.type, DEFAULT_MINUTES)[each.level - 1] for each in exercises)
-
-
-def _exercise(scenario: Scenario, role: str, type_name: str, level: int, topic: str = "") -> Exercise:
-    needed = 1 if type_name in LONG_TYPES else 2
-    return Exercise(f"{scenario.id}.{role}", type_name, level, needed, needed + SPARE_TRIES, 0, topic, scenario.id)
 
 
 def _levels_by_scenario(catalogue: Catalogue) -> Iterator[tuple[str, str, int]]:

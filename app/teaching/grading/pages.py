@@ -1,4 +1,4 @@
-"""Extracts the traces from a student's saved work, or from an offline page."""
+"""Extracts the traces and attempts from a student's saved work, or from an offline page."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from collections.abc import Iterator, Mapping
 from functools import lru_cache
 from html import unescape
 from itertools import islice
-from typing import Final
+from typing import Final, NamedTuple
 
 from app.teaching.grading.texts import Grades
 
@@ -31,6 +31,13 @@ GZIP: Final = 31
 
 class PageTooLargeError(ValueError):
     """A page's recording exceeds a limit."""
+
+
+class PageFiles(NamedTuple):
+    """A page's traces by branch ID, and the document with its attempts at problems if it has one."""
+
+    traces: Mapping[str, bytes]
+    attempts: bytes = b""
 
 
 def is_page(begin: bytes) -> bool:
@@ -67,26 +74,32 @@ def browser_of(page: bytes) -> str:
 def traces_in(page: bytes) -> Mapping[str, bytes]:
     """Return the page's traces by branch ID, or none if its recording is missing, invalid or too large."""
     try:
-        return read_traces(page)
+        return read_files(page).traces
     except PageTooLargeError:
         return {}
+
+
+def attempts_in(page: bytes) -> bytes:
+    """Return the document with the attempts at problems in saved work, or nothing. Raises PageTooLargeError."""
+    return read_files(page).attempts
 
 
 @lru_cache(maxsize=1)
-def read_traces(page: bytes) -> Mapping[str, bytes]:
-    """Return the same as `traces_in`, but raise PageTooLargeError. The cache serves a page's traces one by one."""
+def read_files(page: bytes) -> PageFiles:
+    """Return the files in a page. Raises PageTooLargeError. The cache serves a page's traces one by one."""
     found = RECORDING.search(_as_utf8(page))
     if found is None:
-        return {}
+        return PageFiles({})
     try:
-        traces = list(islice(_traces(_unpack(b64decode(found[1]))), MAX_TRACES + 1))
+        files = list(islice(_files(_unpack(b64decode(found[1]))), MAX_TRACES + 1))
     except PageTooLargeError:
         raise
     except (NotBase64, zlib.error, ValueError, KeyError, TypeError, AttributeError, RecursionError):
-        return {}
-    if len(traces) > MAX_TRACES:
+        return PageFiles({})
+    if len(files) > MAX_TRACES:
         raise PageTooLargeError(Grades.too_many_traces(f"{MAX_TRACES:,}"))
-    return dict(traces)
+    traces = {branch: text for form, branch, text in files if form == "trace"}
+    return PageFiles(traces, next((text for form, _, text in files if form == "attempts"), b""))
 
 
 def _unpack(packed: bytes) -> bytes:
@@ -98,9 +111,9 @@ def _unpack(packed: bytes) -> bytes:
     raise PageTooLargeError(Grades.page_too_large(MAX_UNPACKED_BYTES // 1024**2))
 
 
-def _traces(recording: bytes) -> Iterator[tuple[str, bytes]]:
+def _files(recording: bytes) -> Iterator[tuple[str, str, bytes]]:
     for line in SAVED_FILE.finditer(recording):
         if line.start() == 0 or recording[line.start() - 1] == ord("\n"):
             saved = json.loads(line[0])
-            if saved["format"] == "trace":
-                yield str(saved["branch"]), saved["text"].encode()
+            if saved["format"] in ("trace", "attempts"):
+                yield saved["format"], str(saved["branch"]), saved["text"].encode()

@@ -21,7 +21,7 @@ from app.teaching.grading.pages import (
     browser_of,
     is_damaged,
     is_page,
-    read_traces,
+    read_files,
     traces_in,
 )
 from app.teaching.grading.texts import Grades
@@ -66,7 +66,7 @@ class Source:
     `folder` is the one most likely to be named after the student. If the file `is_in_only_folder`, its whole input is
     in that one. `problem` is set if the file is known to be unreadable. If the trace `is_in_page`, the last name in
     `inside` is made up from its branch. Saved work has the `author` that the student has typed, and the ID of their
-    `browser`.
+    `browser`. It may also have attempts at generated problems.
     """
 
     path: Path
@@ -78,6 +78,7 @@ class Source:
     is_in_page: bool = False
     author: str = ""
     browser: str = ""
+    has_attempts: bool = False
     is_in_only_folder: bool = False
 
     @property
@@ -135,6 +136,11 @@ class Inventory:
     passed_over: list[str] = field(default_factory=list)
     metadata: list[Source] = field(default_factory=list)
     gradings: list[Source] = field(default_factory=list)
+
+    @property
+    def with_attempts(self) -> list[Source]:
+        """The files of saved work that have attempts at generated problems."""
+        return list(dict.fromkeys(source.submitted for source in self.traces if source.has_attempts))
 
     def add(self, source: Source, begin: bytes) -> None:
         """Classify a file by its name and first bytes."""
@@ -272,9 +278,11 @@ def _in_page(page: Source, stem: str, content: bytes) -> list[Source]:
     """
     page = replace(page, author=author_of(content), browser=browser_of(content))
     try:
-        inside = [f"{branch}/{stem}.trace.jsonl" for branch in read_traces(content)]
+        files = read_files(content)
     except PageTooLargeError as error:
         raise SourceError(error.args[0]) from None
+    inside = [f"{branch}/{stem}.trace.jsonl" for branch in files.traces]
+    page = replace(page, has_attempts=bool(inside and files.attempts))
     if not inside and is_damaged(content):
         return [replace(page, problem=Grades.page_damaged())]
     return [replace(page, inside=(*page.inside, name), is_in_page=True) for name in inside]

@@ -4,18 +4,21 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from app.learning.judging.assignment import GradedLesson
-from app.learning.judging.results import Result
+from app.learning.judging.results import ProblemResult, Result
 from app.learning.judging.rubric import RubricError
+from app.teaching.grading.attempts import Outcomes, find_same_keys, score_attempts
+from app.teaching.grading.exercises import challenges_for
 from app.teaching.grading.lecture import LectureGrading
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.owners import Owned, owners_of
-from app.teaching.grading.sheet import Book, book_of
+from app.teaching.grading.sheet import Book, Sheet, book_of
 from app.teaching.grading.sources import Inventory, Source
 from app.teaching.grading.submitters import Ambiguity, Bundle
 from app.teaching.grading.texts import Grades
+from app.teaching.grading.weights import with_problem_share
 from app.teaching.roster_files.people import Person
 
 
@@ -26,11 +29,22 @@ class ClassGrades:
     book: Book
     naming: Naming
     owned: Owned
+    attempts: Mapping[Source, Outcomes] = field(default_factory=dict)
 
     @property
     def same_file_notes(self) -> list[str]:
         """A warning about each group of students who handed in copies of one file."""
         return [Grades.same_file("; ".join(map(self.naming.shown, students))) for students in self.owned.same_files]
+
+    @property
+    def problem_notes(self) -> list[str]:
+        """Warnings about students who have the same generated problems, or none although those count."""
+        groups = find_same_keys(self.attempts, self.owned.files)
+        notes: list[str] = [Grades.same_keys("; ".join(map(self.naming.shown, students))) for students in groups]
+        sheets = (each for each in self.book.sheets if each.problems and not any(one.answered for one in each.problems))
+        if self.attempts and (without := dict.fromkeys(self.naming.shown(each.student) for each in sheets)):
+            notes.append(Grades.no_attempts("; ".join(without)))
+        return notes
 
     @property
     def ambiguity_notes(self) -> list[str]:
@@ -57,12 +71,14 @@ class Submissions:
     """The files that were handed in, and one result for each trace in the inventory.
 
     If the files are the export of a lecture or homework, `lecture` is its grading, and has the same `assignments`.
+    `attempts` has the judged attempts at generated problems in the files of saved work.
     """
 
     inventory: Inventory
     assignments: Mapping[str, GradedLesson]
     lecture: LectureGrading | None = None
     results: Sequence[Result] = ()
+    attempts: Mapping[Source, Outcomes] = field(default_factory=dict)
 
     @property
     def handed_in(self) -> list[str]:
@@ -96,6 +112,22 @@ class Submissions:
         ]
         return replace(self, assignments=assignments, results=results)
 
+    def most_have_attempts(self, joins: Mapping[int, int]) -> bool:
+        """Return whether more than half of the students have answered a generated problem."""
+        files = owners_of(self.inventory, self.results, {}, joins=joins).files
+        everybody = {student for students in files.values() for student in students}
+        return 2 * len({each for file, found in self.attempts.items() if found for each in files[file]}) > len(
+            everybody
+        )
+
+    def with_problems(self, percent: float) -> Submissions:
+        """Return a copy in which generated problems give a percentage of each lesson's points."""
+        assignments = {
+            lesson: with_problem_share(each, percent, len(challenges_for(each.scenarios)))
+            for lesson, each in self.assignments.items()
+        }
+        return replace(self, assignments=assignments)
+
     def grades(
         self,
         key: bytes | None,
@@ -115,7 +147,25 @@ class Submissions:
         else:
             owned = owners_of(self.inventory, self.results, roster, gradebook, joins)
             book = book_of(self._with_lessons(owned.traces), self.assignments, owned.presented, owned.notes)
-        return ClassGrades(book.with_late_marks(owned.late), Naming(with_names, {**roster, **owned.people}, key), owned)
+            book = self._with_attempts(book, owned)
+        naming = Naming(with_names, {**roster, **owned.people}, key)
+        return ClassGrades(book.with_late_marks(owned.late), naming, owned, self.attempts)
+
+    def _with_attempts(self, book: Book, owned: Owned) -> Book:
+        """Add the points for generated problems. No attempt is signed, so they count as much as a file's traces."""
+        pairs = zip(self.inventory.traces, self.results, strict=True)
+        signed = {source.submitted for source, result in pairs if result.signature in ("valid", "unchecked")}
+        files: dict[str, list[Source]] = {}
+        for file in self.attempts:
+            for student in owned.files[file]:
+                files.setdefault(student, []).append(file)
+
+        def score(sheet: Sheet) -> tuple[ProblemResult, ...]:
+            own = files.get(sheet.student, [])
+            share = (sheet.assignment.rubric.unsigned or 0) / 100 if own and signed.isdisjoint(own) else 1
+            return score_attempts(sheet, (self.attempts[file] for file in own), share)
+
+        return book.with_problems(score)
 
     def _with_lessons(self, traces: Sequence[tuple[str, Result]]) -> list[tuple[str, Result]]:
         """Give each damaged file its student's lesson, or else the class's most common one, so that it gets a row."""

@@ -57,6 +57,8 @@ class Grades(Texts):
 
     same_run = Text("{names}: the same run, event for event. One of them may have handed in a copy.")
     same_file = Text("These students handed in the same file: {names}")
+    same_keys = Text("These students have the same generated problem, so one may have copied it: {names}")
+    no_attempts = Text("These students' files have no answers to problems, so they get none of those points: {names}")
     run_of_another = Text("{student} handed in a run that {participant} recorded.")
     revisions_differ = Text(
         "Students worked on different revisions of {lesson}, with {lowest} to {highest} possible points."

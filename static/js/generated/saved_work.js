@@ -12,6 +12,7 @@
  * @property {number} possible
  * @property {number} trace
  * @property {boolean} is_signed
+ * @property {boolean} has_problem
  */
 
 /**

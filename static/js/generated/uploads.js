@@ -95,12 +95,15 @@
  * The grades of an upload. The questions with the most wrong answers come first.
  *
  * `has_unsigned` says that the check of a signature has failed. An upload that `is_export` of a lecture or homework
- * says itself what counts. `problems` is the maximum for generated problems, which only an export has.
+ * says itself what counts. `problems` is the maximum for generated problems. If some
+ * file `has_attempts` at those, they give `problem_percent` of the points.
  * @typedef {object} UploadGrades
  * @property {ScenarioColumn[]} scenarios
  * @property {GradedStudent[]} students
  * @property {number} possible
  * @property {number} problems
+ * @property {number} problem_percent
+ * @property {boolean} has_attempts
  * @property {MissedQuestion[]} questions
  * @property {UnusedFile[]} unused
  * @property {AmbiguousFiles[]} ambiguities

@@ -10,7 +10,7 @@ const MAX_UNPACKED_BYTES = 128 * MIB;
 export const isPage = (head) => /^\s*<!doctype html/i.test(head);
 
 /**
- * Return the name on a page and its traces. A page that is damaged, or not from the lab, has none.
+ * Return the name on a page, its traces and its attempts at problems. A page that is damaged, or not from the lab, has none.
  * @param {string} page
  */
 export async function readWorkFile(page) {
@@ -20,7 +20,12 @@ export async function readWorkFile(page) {
     const packed = Uint8Array.from(atob(RECORDING.exec(page)?.[1] ?? ""), (letter) => letter.charCodeAt(0));
     const lines = (await (await decompress(new Blob([packed]), MAX_UNPACKED_BYTES)).text()).split("\n");
     const files = lines.filter((line) => line.startsWith('{"type":"file"')).map((line) => JSON.parse(line));
-    return { name, traces: files.flatMap(({ format, text }) => format === "trace" ? String(text) : []) };
+    const traces = files.flatMap(({ format, text }) => format === "trace" ? String(text) : []);
+    return {
+      name,
+      traces,
+      attempts: JSON.parse(files.find(({ format }) => format === "attempts")?.text ?? "{}").attempts,
+    };
   } catch {
     return { name, traces: [] };
   }

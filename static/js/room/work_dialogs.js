@@ -13,15 +13,17 @@ import { html, render } from "../page/html.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
 import { shownPoints } from "../words/numbers.js";
 import { t, tc } from "../words/translate.js";
+import { addAttempts, readAttempts } from "./saved_attempts.js";
 import { adoptTraces, collectTraces, readBrowserId, readName, saveName } from "./saved_work.js";
 import { enter, NoRoom, openRoom } from "./session.js";
 
 /**
  * Send some traces to the server, which replays them and packs them into a file.
  * @param {string[]} traces
+ * @param {{name?: string, browser?: string, attempts?: unknown[]}} [more] the rest of the file
  * @returns {Promise<SavedWork>}
  */
-const packWork = (traces, name = "") => ask("POST", "/saved-work", { traces, name, browser: readBrowserId() });
+const packWork = (traces, more) => ask("POST", "/saved-work", { traces, ...more });
 
 /**
  * Download a file with a student's work, and say what it contains.
@@ -59,11 +61,25 @@ function scenarioRow({ points, possible, is_signed }, title, controls) {
   return html`
     <li>
       ${title}
-      <span class="num">${t("{points} of {possible} points", values)}</span>
+      ${possible > 0 && html`<span class="num">${t("{points} of {possible} points", values)}</span>`}
       ${controls}
       ${!is_signed && html`<p class="muted">${warning}</p>`}
     </li>
   `;
+}
+
+/**
+ * Say how the learner has done at a scenario's problem, if it has one.
+ * @param {string} lesson
+ * @param {SavedScenario} scenario
+ */
+function problemLine(lesson, { id, has_problem }) {
+  const attempts = readAttempts(`${lesson}/${id}`);
+  const values = { right: attempts.filter(({ correct }) => correct).length, count: attempts.length };
+  const says = attempts.length > 0
+    ? t("Problems: {right} of {count} right", values)
+    : t("You haven’t answered this scenario’s problem yet. It may be graded too.");
+  return has_problem && html`<p class="muted">${says}</p>`;
 }
 
 /**
@@ -98,7 +114,9 @@ export async function showSaveDialog(lab, seat) {
     event.preventDefault();
     if (isBusy) return;
     void run(async () => {
-      const packed = await packWork(chosen().flatMap(({ id }) => traces.get(id) ?? []), name);
+      const attempts = readAttempts(lesson.id).filter(({ scenario }) => !omitted.has(scenario.split("/")[1]));
+      const runs = chosen().flatMap(({ id }) => traces.get(id) ?? []);
+      const packed = await packWork(runs, { name, browser: readBrowserId(), attempts });
       saveName(name.trim());
       dialog.close();
       downloadWork(lab, packed, name);
@@ -112,7 +130,7 @@ export async function showSaveDialog(lab, seat) {
       draw();
     };
     const box = html`<input type="checkbox" .checked="${!omitted.has(scenario.id)}" @change="${toggle}">`;
-    return scenarioRow(scenario, html`<label>${box}${scenario.title}</label>`);
+    return scenarioRow(scenario, html`<label>${box}${scenario.title}</label>`, problemLine(lesson.id, scenario));
   }
 
   /** @param {InputEvent & {currentTarget: HTMLInputElement}} event */
@@ -164,10 +182,10 @@ export async function showSaveDialog(lab, seat) {
 
 /**
  * Show what a file contains, and offer to watch or to continue each of its scenarios.
- * @param {{name: string, traces: string[]}} file
+ * @param {{name: string, traces: string[], attempts?: unknown}} file
  * @param {(says: string) => void} failed
  */
-export async function showWorkFile({ name, traces }, failed) {
+export async function showWorkFile({ name, traces, attempts }, failed) {
   await onRejection(async () => {
     const [work] = await Promise.all([packWork(traces), fetchSheet("saved_work")]);
 
@@ -179,6 +197,7 @@ export async function showWorkFile({ name, traces }, failed) {
       try {
         const seat = await openRoom({ trace: traces[trace], resume });
         if (resume) adoptTraces(traces);
+        if (resume) addAttempts(attempts);
         if (resume && name) saveName(name);
         enter(seat, resume ? { lesson: work.lesson, scenario: id } : undefined);
       } catch (error) {

@@ -15,6 +15,7 @@ from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
 from tests.app.students import Wanderer
 from tests.app.watching import ask
 from tests.grading.archives import grade
+from tests.grading.classes import attempt
 from tests.grading.gradescope import Autograder, run_together
 from tests.grading.uploads import upload
 
@@ -68,8 +69,8 @@ class LoneStudent(Wanderer):
             self.saved_points.append(saved["points"])
 
 
-def save(who, traces, name=""):
-    return who.ask("POST", "/api/saved-work", {"traces": traces, "name": name})
+def save(who, traces, name="", **more):
+    return who.ask("POST", "/api/saved-work", {"traces": traces, "name": name, **more})
 
 
 @pytest.fixture
@@ -104,7 +105,8 @@ def test_the_points_of_the_file_never_fall_and_all_graders_agree(served, seed, t
                 run.hand_in()
             assert run.saved_points == sorted(run.saved_points)
         expected[name] = {run.scenario.id: run.points for run in runs}
-        saved = save(runs[0].person, [trace for run in runs for trace in run.traces], name)
+        more = {"browser": f"b{number}", "attempts": [attempt(number)]}
+        saved = save(runs[0].person, [trace for run in runs for trace in run.traces], name, **more)
         assert {each["id"]: each["points"] for each in saved["scenarios"]} == expected[name]
         (folder / f"{name} - {saved['title']}.html").write_text(saved["page"], encoding="utf-8")
 
@@ -112,7 +114,9 @@ def test_the_points_of_the_file_never_fall_and_all_graders_agree(served, seed, t
     assert {name: {each: points[each] for each in SCENARIOS} for name, points in by_command.items()} == expected
     totals, teacher = {name: sum(points.values()) for name, points in expected.items()}, instructor(served)
     files = {each.name: each.read_bytes() for each in sorted(folder.iterdir())}
-    on_page = teacher.ask("GET", f"{upload(teacher, files)}/grades")
+    on_page = teacher.ask(
+        "GET", f"{upload(teacher, files)}/grades?problems=0&{'&'.join(f'scenario={each}' for each in SCENARIOS)}"
+    )
     assert ({each["name"]: each["points"] for each in on_page["students"]}, on_page["unused"]) == (totals, [])
     package = build_autograder(check_out_release(tmp_path / "release"), tmp_path / "data")
     autograders = {}

@@ -73,6 +73,9 @@ def test_a_scenario_is_done_after_its_question_and_its_challenge(page: Page, sho
     expect(page.locator("#completion")).to_contain_text("Solve one problem")
     page.get_by_role("link", name="Try another problem").click()
     answer(page, rightly=True)
+    expect(
+        page.get_by_text("full points now take 2 right answers in your first 3 problems. You have 1.")
+    ).to_be_visible()
     expect(page.locator("#completion")).to_contain_text("solved the problem. You also need to replay the scenario")
     assert violations(page) == []
     attempts = page.evaluate("JSON.parse(localStorage['orbital-raft.practice']).attempts")

@@ -32,6 +32,7 @@ from app.teaching.grading.sources import Source, SourceError, take_inventory
 from app.teaching.grading.submissions import Submissions
 from app.teaching.grading.uploads.overview import overview_of
 from app.teaching.grading.uploads.texts import UploadTexts
+from app.teaching.grading.weights import HOMEWORK_WEIGHTS
 from app.teaching.grading.work import grade_one, named_revisions
 
 T = TypeVar("T")
@@ -55,11 +56,13 @@ class Choices(BaseModel):
 
     `unsigned` is the rubric's key of that name. Ignoring the signatures is like giving the command no key. Each `join`
     decides an ambiguity: `5-2` gives bundle 5 to the student of bundle 2, and `5-5` makes it a student of its own.
+    `problems` is the percentage for generated problems. By default it is that of homework, if most students have any.
     """
 
     scenario: list[str] = Field(default_factory=list, max_length=200)
     unsigned: float | None = Field(None, ge=0, le=100)
     signatures: Literal["check", "ignore"] = "check"
+    problems: float | None = Field(None, ge=0, le=100)
     join: list[Annotated[str, Field(pattern=r"^[0-9]{1,6}-[0-9]{1,6}$")]] = Field(
         default_factory=list, max_length=1_000
     )
@@ -141,7 +144,12 @@ def grades(replayed: Replayed, choices: Choices, language: str) -> bytes:
     """Return the page's table as JSON."""
     everything = replayed.unpack(choices)
     counted = _counted(everything, choices)
-    document = overview_of(everything, counted, counted.grades(replayed.key, {}, with_names=True, joins=choices.joins))
+    document = overview_of(
+        everything,
+        counted,
+        counted.grades(replayed.key, {}, with_names=True, joins=choices.joins),
+        _problem_percent(everything, choices),
+    )
     document["notes"] += replayed.notes
     if not choices.scenario and everything.lecture is None:
         left_out = (each for each in document["scenarios"] if each["students"] and not each["counts"])
@@ -195,9 +203,16 @@ def _counted(submissions: Submissions, choices: Choices) -> Submissions:
     if submissions.lecture is not None:
         return submissions
     try:
-        return submissions.only(choices.scenario or submissions.handed_in_by_most(choices.joins))
+        counted = submissions.only(choices.scenario or submissions.handed_in_by_most(choices.joins))
     except RubricError as error:
         raise RequestError("unknown_scenario", as_sentence(str(error)), where="scenario", status=404) from None
+    return counted.with_problems(_problem_percent(submissions, choices))
+
+
+def _problem_percent(submissions: Submissions, choices: Choices) -> float:
+    if choices.problems is not None:
+        return choices.problems
+    return HOMEWORK_WEIGHTS["problems"] if submissions.attempts and submissions.most_have_attempts(choices.joins) else 0
 
 
 def _no_page() -> RequestError:

@@ -28,7 +28,9 @@ from app.teaching.grading.texts import Grades
 from app.teaching.grading.uploads.texts import UploadTexts
 
 
-def overview_of(everything: Submissions, counted: Submissions, grades: ClassGrades) -> UploadGrades:
+def overview_of(
+    everything: Submissions, counted: Submissions, grades: ClassGrades, problem_percent: float
+) -> UploadGrades:
     """Return the grades of the `counted` submissions. `everything` also has the scenarios that could count."""
     book, naming = grades.book, grades.naming
     students: dict[str, GradedStudent] = {}
@@ -48,10 +50,12 @@ def overview_of(everything: Submissions, counted: Submissions, grades: ClassGrad
         "students": list(students.values()),
         "possible": number(sum(each.possible_score for each in assignments)),
         "problems": number(sum(each.problem_points * each.scale for each in assignments)),
+        "problem_percent": problem_percent,
+        "has_attempts": any(everything.attempts.values()),
         "questions": _missed_questions(book.sheets, {student: at for at, student in enumerate(students)}),
         "unused": _unused_files(counted, grades),
         "ambiguities": [_ambiguous_files(each, grades) for each in grades.owned.ambiguities],
-        "notes": [*grades.same_file_notes, *comparison_notes(book, naming)],
+        "notes": [*grades.same_file_notes, *grades.problem_notes, *comparison_notes(book, naming)],
         "has_unsigned": any(
             each.signature in ("wrong", "missing") and each.status != "not_graded" for each in counted.results
         ),

@@ -20,8 +20,10 @@ from app.common.workers import Workers
 from app.learning.judging.compile import assignments_of
 from app.learning.judging.results import Result
 from app.learning.lessons.history import LessonHistory
+from app.teaching.grading.attempts import Outcomes, exercises_by_scenario, judge_file
 from app.teaching.grading.judge import Grader
 from app.teaching.grading.sources import Source
+from app.teaching.grading.submissions import Submissions
 from app.teaching.grading.uploads import jobs
 from app.teaching.grading.uploads.files import UploadedFiles
 from app.teaching.grading.uploads.texts import UploadTexts
@@ -168,7 +170,25 @@ class Uploads:
         starts = range(0, len(traces), MAX_BATCH_SIZE)
         batches = await asyncio.gather(*(replay(traces[at : at + MAX_BATCH_SIZE]) for at in starts))
         results = [each for batch in batches for each in batch]
+        if submissions.lecture is None:
+            submissions = replace(submissions, attempts=await self._judge_attempts(submissions, turns))
         return jobs.Replayed(await asyncio.to_thread(jobs.Packed.of, submissions), results, notes, self._key)
+
+    async def _judge_attempts(self, submissions: Submissions, turns: asyncio.Semaphore) -> dict[Source, Outcomes]:
+        """Judge the attempts at generated problems. A file whose answers take too long counts as having none."""
+        exercises = exercises_by_scenario(submissions.assignments)
+
+        async def judge(file: Source) -> Outcomes:
+            try:
+                async with turns:
+                    return await self._submit(judge_file, exercises, file)
+            except RequestError as error:
+                if error.code == "busy":
+                    raise
+                return {}
+
+        files = submissions.inventory.with_attempts
+        return dict(zip(files, await asyncio.gather(*map(judge, files)), strict=True))
 
     async def _replay_batch(
         self, grader: jobs.Packed[Grader], sources: Sequence[Source]

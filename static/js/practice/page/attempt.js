@@ -25,7 +25,8 @@ import { readFromTab, saveInTab } from "../../page/tab_storage.js";
  * @property {Address} [address] replaces the URL, on a page that has several problems
  * @property {(attempt: {isSaved: boolean, isIgnored: boolean, isHinted?: boolean}) => void} onOpen `isIgnored`: the
  *   problem is unanswered, but will not count. It is called again after a hint, with `isHinted`.
- * @property {(correct: boolean) => void} onResult called after the last verdict on a problem that counts
+ * @property {(correct: boolean, key: Required<Omit<Drawn, "review">>, answers: Answer[]) => void} onResult called after the
+ *   last verdict on a problem that counts
  * @property {(key: Drawn, correct: boolean) => unknown} footer return the template that follows the last verdict
  */
 
@@ -107,7 +108,7 @@ async function start(container, options) {
         savePractice((practice) =>
           withResult(practice, key, { correct: verdict.correct, misconception: verdict.misconception?.name })
         );
-        options.onResult(verdict.correct);
+        options.onResult(verdict.correct, key, answers);
       }
       return verdict;
     },

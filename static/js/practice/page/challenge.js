@@ -3,6 +3,7 @@
 import { html, render } from "../../page/html.js";
 import { linkButton } from "../../page/buttons.js";
 import { completion, listenToProgress, readProgress, saveProgress } from "../../room/progress.js";
+import { addAttempts, readAttempts } from "../../room/saved_attempts.js";
 import { t } from "../../words/translate.js";
 import { loadAttempt } from "./attempt.js";
 import { achievement, nextLink } from "./footer.js";
@@ -10,6 +11,7 @@ import { achievement, nextLink } from "./footer.js";
 const container = /** @type {HTMLElement} */ (document.getElementById("problem"));
 const note = /** @type {HTMLElement} */ (document.getElementById("note"));
 const { scenarioId = "", type = "", level, topic } = container.dataset;
+const [needed, tries] = [Number(container.dataset.needed), Number(container.dataset.tries)];
 // The page of a class or homework has none of these.
 const status = document.getElementById("completion");
 const [replay, onward] = ["replay", "onward"].map((
@@ -31,6 +33,18 @@ function showCompletion() {
   render(html`${first}${missing && html`${" "}<a href="${replay.href}">${missing}</a>`}`, status);
 }
 
+/** Say what is missing for full points, if the first attempt was wrong and another can still earn them. */
+function missingForPoints() {
+  const attempts = readAttempts(scenarioId);
+  const right = attempts.filter(({ correct }) => correct).length;
+  if (!status || attempts[0]?.correct !== false || attempts.length >= tries || right >= needed) return null;
+  const says = t(
+    "If you hand in your work, full points now take {needed:right answer|right answers} in your first {tries} problems. You have {right}.",
+    { needed, tries, right },
+  );
+  return html`<p class="muted points-note">${says}</p>`;
+}
+
 /**
  * Return the links that follow the verdict.
  * @param {unknown} _key
@@ -45,6 +59,7 @@ function nextLinks(_key, correct) {
     ${isSolved && achievement(state === "done" ? t("This scenario is done.") : t("You have solved the problem."))}
     ${isSolved && onward && nextLink(onward.href, onward.textContent)}
     ${linkButton(t("Try another problem"), `?${query}`, { look: !isSolved && "primary", "data-does": "another" })}
+    ${missingForPoints()}
   `;
 }
 
@@ -66,7 +81,8 @@ await loadAttempt(container, {
       )
       : "";
   },
-  onResult(correct) {
+  onResult(correct, key, answers) {
+    if (status) addAttempts([{ scenario: scenarioId, key, answers, correct, at_s: Math.floor(Date.now() / 1000) }]);
     if (correct) {
       saveProgress((progress) => ({ ...progress, challenges: [...new Set([...progress.challenges, scenarioId])] }));
     }

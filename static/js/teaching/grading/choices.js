@@ -14,6 +14,7 @@ import { muted } from "../shared/templates.js";
  * @property {string} unsigned what those traces earn: "nothing", "percent", or everything because they are "unchecked".
  *   It is empty until the instructor has chosen, and they earn nothing meanwhile.
  * @property {string} percent
+ * @property {string} problems the percentage for generated problems, or empty for the server's default
  * @property {Record<string, string>} joins the bundle whose student each bundle of files counts for, by their numbers
  */
 
@@ -27,6 +28,7 @@ export const choicesIn = (fields) => ({
     ? "percent"
     : { ignore: "unchecked", check: "nothing" }[fields.get("signatures") ?? ""] ?? "",
   percent: fields.get("unsigned") ?? "100",
+  problems: fields.get("problems") ?? "",
   joins: Object.fromEntries(fields.getAll("join").map((pair) => pair.split("-"))),
 });
 
@@ -34,11 +36,12 @@ export const choicesIn = (fields) => ({
  * Return the choices as the query that the server's routes take.
  * @param {Choices} choices
  */
-export function queryOf({ scenarios, unsigned, percent, joins }) {
+export function queryOf({ scenarios, unsigned, percent, problems, joins }) {
   const fields = new URLSearchParams(scenarios.map((id) => ["scenario", id]));
   if (unsigned === "percent") fields.set("unsigned", percent);
   if (unsigned === "unchecked") fields.set("signatures", "ignore");
   if (unsigned === "nothing") fields.set("signatures", "check");
+  if (problems) fields.set("problems", problems);
   for (const pair of Object.entries(joins)) fields.append("join", pair.join("-"));
   return fields.toString();
 }
@@ -74,6 +77,29 @@ export function scenarioChoices({ scenarios, is_export }, choices, onChoice) {
       </fieldset>
     `
   );
+}
+
+/**
+ * @param {UploadGrades} grades
+ * @param {Choices} choices
+ * @param {() => unknown} onChoice
+ */
+export function problemChoices({ has_attempts, problem_percent }, choices, onChoice) {
+  if (!has_attempts) return null;
+  const state = { percent: choices.problems || String(problem_percent) };
+  function change() {
+    choices.problems = String(Math.min(100, Math.max(0, Number(state.percent))));
+    onChoice();
+  }
+  return fieldRow(field(t("Percentage of the points for generated problems"), state, "percent", {
+    id: "problem-percent",
+    type: "number",
+    max: 100,
+    hint: t(
+      "The scenarios give the rest. Homework uses 80, because a scenario’s goals can be met by pressing its buttons.",
+    ),
+    onChange: change,
+  }));
 }
 
 const explainUnsigned = () =>

@@ -16,7 +16,7 @@ import { shownPoints } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { muted } from "../shared/templates.js";
 import { ambiguityChoices } from "./ambiguities.js";
-import { askBeforeDownload, queryOf, scenarioChoices, signatureChoices } from "./choices.js";
+import { askBeforeDownload, problemChoices, queryOf, scenarioChoices, signatureChoices } from "./choices.js";
 import { openExport, saveTotals } from "./export.js";
 
 /** @typedef {{id: string, choices: Choices, status: UploadStatus, grades: UploadGrades, isUpdating?: boolean}} Graded */
@@ -230,6 +230,7 @@ export function gradesView(graded, { onChoice, onDiscard, run }, trouble) {
     <div class="grading-columns">
       <div>
         ${scenarioChoices(grades, choices, onChoice)}
+        ${problemChoices(grades, choices, onChoice)}
         ${table(graded)}
         ${listSection(t("Questions that most got wrong"), questions)}
       </div>

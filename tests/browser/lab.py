@@ -177,6 +177,7 @@ class Lab:
     def open_offline_page(self, folder: Path) -> Lab:
         """Export the room as an offline page, and open that in a new tab."""
         self.page.get_by_role("button", name="Save or share").click()
+        self.page.get_by_role("menuitem", name="More formats").click()
         with self.page.expect_download() as coming:
             self.page.get_by_role("menuitem", name=re.compile("^Offline page")).click()
         return Lab(self.page.context.new_page()).open(self.save(coming.value, folder).as_uri())

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from urllib.parse import parse_qs, urlsplit
 
 from playwright.sync_api import Locator, Page, expect
 
+from app.learning.lessons.model import Challenge
 from raft_core.practice import ProblemKey, Response, pose
 from raft_core.practice.fields import Field
 from raft_core.practice.histories import common_length
@@ -22,13 +24,35 @@ class ProblemPage:
     """
 
     def __init__(self, page: Page, url: str, type_name: str, level: int = 1, seed: int = 1) -> None:
-        self.page = page
+        self._locate(page)
         self.part = pose(ProblemKey(type_name, level, seed))
+        page.goto(f"{url}/practice/{type_name}?level={level}&seed={seed}")
+        expect(self.root).to_have_attribute("data-state", "open")
+
+    @classmethod
+    def of_challenge(cls, page: Page, challenge: Challenge) -> ProblemPage:
+        """Return the problem that a scenario's page has drawn."""
+        shown = cls.__new__(cls)
+        shown._locate(page)
+        expect(shown.root).to_have_attribute("data-state", "open")
+        seed = int(parse_qs(urlsplit(page.url).query)["seed"][0])
+        shown.part = pose(ProblemKey(challenge.type, challenge.level, seed))
+        return shown
+
+    def _locate(self, page: Page) -> None:
+        self.page = page
         self.root = page.locator(".problem")
         self.picture = self.root.locator(".problem-picture")
         self.verdict = self.root.locator(".problem-verdict")
-        page.goto(f"{url}/practice/{type_name}?level={level}&seed={seed}")
-        expect(self.root).to_have_attribute("data-state", "open")
+
+    def solve(self) -> None:
+        """Answer all parts correctly."""
+        while True:
+            self.fill(self.part.solution)
+            assert self.check() == "correct"
+            if self.part.judge(self.part.solution).next_part is None:
+                return
+            self.next_part()
 
     def field(self, name: str = "answer") -> Locator:
         """Return the element that contains a field's label and widget."""

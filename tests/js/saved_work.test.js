@@ -3,6 +3,8 @@
 import assert from "node:assert/strict";
 import { workFileName } from "../../static/js/input/work_file.js";
 import { adoptTraces, collectTraces, earlierAnswers, updateRun } from "../../static/js/room/saved_work.js";
+import { addAttempts } from "../../static/js/room/saved_attempts.js";
+import { markAsSaved, stateOfWork } from "../../static/js/room/unsaved_work.js";
 
 /**
  * Run a test with an empty storage, and a server whose rooms have the given traces.
@@ -40,6 +42,33 @@ Deno.test("a lesson's work has every run: from its room if that has more, and el
       "expired",
       "on the screen",
     ]]]);
+  }));
+
+Deno.test("the run on the screen keeps its stored traces if its room is gone", () =>
+  inBrowser({}, async () => {
+    updateRun("raft/repair", "gone", { traces: ["stored"] });
+    const found = await collectTraces("raft", { scenario: "raft/repair", seat: { room: "gone", key: "k" } });
+    assert.deepEqual([...found], [["repair", ["stored"]]]);
+  }));
+
+Deno.test("work is unsaved until a file has it, and again after a new goal, answer or attempt", () =>
+  inBrowser({}, () => {
+    const key = { type: "puzzle", level: 1, seed: 7, version: 1 };
+    assert.equal(stateOfWork("raft"), "none");
+    for (
+      const work of [
+        () => updateRun("raft/election", "room", { met: ["leads"], key: "k" }),
+        () => updateRun("raft/election", "room", { locked: { who: "S1" } }),
+        () => addAttempts([{ scenario: "raft/election", key, answers: [], correct: false, at_s: 1 }]),
+      ]
+    ) {
+      work();
+      markAsSaved("raft", new Set(["election"]));
+      assert.equal(stateOfWork("raft"), "unsaved");
+      markAsSaved("raft", new Set());
+      updateRun("raft/election", "room", { traces: [`fetched again ${work}`] });
+      assert.equal(stateOfWork("raft"), "saved");
+    }
   }));
 
 Deno.test("a room learns the first answers of the other runs, also of those from a file", () =>

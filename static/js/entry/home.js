@@ -3,6 +3,7 @@
 import { icon, mount } from "../page/html.js";
 import { listenToLanguage } from "../page/language.js";
 import { clearProgress, completion, isReadingDue, listenToProgress, readProgress, underWay } from "../room/progress.js";
+import { showWorkOffers } from "../room/work_offer.js";
 import { clearFoundRules } from "../state/found_rules.js";
 import { currentTheme, rememberTheme } from "../page/shell.js";
 import { clearPractice, listenToPractice, readPractice } from "../practice/progress.js";
@@ -129,6 +130,7 @@ function showProgress() {
   for (const item of items) showScenario(item, progress);
   for (const row of document.querySelectorAll(".lesson-row")) showCount(row);
   for (const row of document.querySelectorAll(".rounds")) showNextRound(row);
+  void showWorkOffers();
   unfoldBegun();
   showBegin(progress, items);
   const { attempts } = readPractice();

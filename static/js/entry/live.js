@@ -144,7 +144,7 @@ const roomOf = (seat, attending) => (lab, listeners) => {
       pickFile,
       open,
       openLog,
-      saveWork: attending?.saveWork ?? (async (lab) => await (await loadWorkDialogs()).showSaveDialog(lab, seat)),
+      saveWork: attending?.saveWork ?? (async (lab) => await (await loadWorkDialogs()).saveFromLab(lab, seat)),
       openWork: async (file, failed) => await (await loadWorkDialogs()).showWorkFile(file, failed),
       playHarm: async (lab, variant) => await (await import("../practice/show_me.js")).showHarm(lab, variant),
       beginAnew: attending?.beginAnew ?? beginAnew,

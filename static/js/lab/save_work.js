@@ -5,9 +5,12 @@
 /** @import { Seat } from "../room/session.js" */
 
 import { onRejection } from "../api/client.js";
+import { listenToTrouble } from "../page/storage.js";
 import { readProgress } from "../room/progress.js";
 import { earlierAnswers, fetchTraces, listenToRuns, readRuns, updateRun } from "../room/saved_work.js";
+import { describeStorageTrouble } from "../room/unsaved_work.js";
 import { scenarioOf } from "../views/lesson/scenario.js";
+import { t } from "../words/translate.js";
 
 /** The time without new goals or answers after which the traces are fetched. */
 const FETCH_AFTER_MS = 3000;
@@ -24,6 +27,7 @@ export function createWorkSaver(lab, seat) {
   let told = "";
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   let timer;
+  let hasWarned = false;
 
   function tellEarlierAnswers() {
     const frame = earlierAnswers(scenario, room);
@@ -42,6 +46,18 @@ export function createWorkSaver(lab, seat) {
       }, () => {}), FETCH_AFTER_MS);
   }
 
+  function warnOfStorage() {
+    const says = describeStorageTrouble();
+    if (!says || hasWarned) return;
+    hasWarned = true;
+    lab.notify({
+      says,
+      action: { says: t("Save my work…"), does: () => lab.send({ type: "save_work" }) },
+      stays: true,
+    });
+  }
+
+  listenToTrouble(warnOfStorage);
   listenToRuns(() => scenario, tellEarlierAnswers);
   return (frame) => {
     if (frame.type === "welcome") {
@@ -55,7 +71,9 @@ export function createWorkSaver(lab, seat) {
     }
     if (!scenario) return;
     if (frame.type === "goals" && (frame.goals.some(({ met }) => met) || frame.shown_outcomes?.length)) {
-      note({ shown: [...new Set([...readRuns(scenario)[room]?.shown ?? [], ...frame.shown_outcomes ?? []])] });
+      const { shown = [], met = [] } = readRuns(scenario)[room] ?? {};
+      const earned = frame.goals.flatMap((goal) => goal.met && !goal.is_skipped ? goal.id : []);
+      note({ shown: [...new Set([...shown, ...frame.shown_outcomes ?? []])], met: [...new Set([...met, ...earned])] });
     }
     if (frame.type === "question" && frame.chosen !== null && !frame.is_skipped) {
       note({ locked: { [frame.id]: frame.chosen, ...readRuns(scenario)[room]?.locked } });

@@ -17,6 +17,7 @@ const BROWSER_KEY = `${WORK_KEY}browser`;
  * @typedef {object} Run
  * @property {string[]} traces of the branches that earn something
  * @property {string} [key] the room's key, while it has work that `traces` lacks
+ * @property {string[]} [met] the goals that the learner has met
  * @property {string[]} shown the questions whose outcomes the learner has seen
  * @property {Record<string, string>} locked the answers that were locked in, by question
  */
@@ -87,20 +88,22 @@ export async function fetchTraces({ room, key }) {
 /**
  * Return the traces of all runs of a lesson, by the ID of their scenario.
  * @param {string} lesson
- * @param {{scenario: string, seat: Seat}} current the run on the screen, which storage may lack
+ * @param {{scenario: string, seat: Seat}} [current] the run on the screen, which storage may lack
  * @throws {ApiError}
  */
 export async function collectTraces(lesson, current) {
   const taken = readProgress().scenarios;
   /** @type {Map<string, string[]>} */
   const found = new Map();
-  for (const scenario of new Set([...savedScenarios(), ...Object.keys(taken), current.scenario])) {
+  for (const scenario of new Set([...scenariosWithRuns(lesson), ...Object.keys(taken), current?.scenario ?? ""])) {
     if (!scenario.startsWith(`${lesson}/`)) continue;
     const runs = readRuns(scenario);
     // Version 0.9.0 kept only the seat of an unfinished run.
     const { seat } = taken[scenario] ?? {};
     if (seat) runs[seat.room] ??= { ...EMPTY, key: seat.key };
-    if (scenario === current.scenario) runs[current.seat.room] = { ...EMPTY, key: current.seat.key };
+    if (scenario === current?.scenario) {
+      runs[current.seat.room] = { ...EMPTY, ...runs[current.seat.room], key: current.seat.key };
+    }
     const traces = [];
     for (const [room, { key, traces: saved }] of Object.entries(runs)) {
       traces.push(...(key ? await fetchTraces({ room, key }) : null) ?? saved);
@@ -110,7 +113,22 @@ export async function collectTraces(lesson, current) {
   return found;
 }
 
-const savedScenarios = () => storedKeys(WORK_KEY).map((key) => key.slice(WORK_KEY.length));
+/**
+ * Return a lesson's scenarios that have runs, as `lesson/scenario`.
+ * @param {string} lesson
+ */
+export const scenariosWithRuns = (lesson) =>
+  storedKeys(`${WORK_KEY}${lesson}/`).map((key) => key.slice(WORK_KEY.length));
+
+/**
+ * Return how many of a lesson's scenarios have earned points for which there is no trace any more.
+ * @param {string} lesson
+ * @param {Map<string, string[]>} traces the result of `collectTraces`
+ */
+export const countLost = (lesson, traces) =>
+  Object.entries(readProgress().scenarios).filter(([scenario, { points }]) =>
+    scenario.startsWith(`${lesson}/`) && points > 0 && !traces.has(scenario.slice(lesson.length + 1))
+  ).length;
 
 /**
  * Add the traces of a file to this browser's work. A run that the browser knows already stays as it is.

@@ -14,8 +14,9 @@ import { fetchSheet } from "../page/load_stylesheet.js";
 import { shownPoints } from "../words/numbers.js";
 import { t, tc } from "../words/translate.js";
 import { addAttempts, readAttempts } from "./saved_attempts.js";
-import { adoptTraces, collectTraces, readBrowserId, readName, saveName } from "./saved_work.js";
+import { adoptTraces, collectTraces, countLost, readBrowserId, readName, saveName } from "./saved_work.js";
 import { enter, NoRoom, openRoom } from "./session.js";
+import { markAsSaved } from "./unsaved_work.js";
 
 /**
  * Send some traces to the server, which replays them and packs them into a file.
@@ -47,7 +48,7 @@ export function downloadWork(lab, { title, scenarios, page }, name) {
  * @param {() => void} close
  */
 const heading = (title, close) =>
-  html`<header><h2>${title}</h2>${iconButton("cross", tc("embed", "Close"), close)}</header>`;
+  html`<header role="none"><h2>${title}</h2>${iconButton("cross", tc("embed", "Close"), close)}</header>`;
 
 /**
  * Draw a scenario's row: its title, its points, and a warning if a grader may refuse them.
@@ -84,18 +85,18 @@ function problemLine(lesson, { id, has_problem }) {
 
 /**
  * Show what this browser has earned in a lesson, and offer it as one file.
- * @param {Lab} lab
- * @param {Seat} seat
+ * @param {string} lesson
+ * @param {Pick<Lab, "notify">} page
+ * @param {{scenario: string, seat: Seat, pickFile: () => void}} [current] the run on the screen, if the page is the lab
  */
-export async function showSaveDialog(lab, seat) {
-  const lesson = /** @type {{id: string, scenario: {id: string}}} */ (/** @type {unknown} */ (lab.uiState.lesson));
+export async function showSaveDialog(lesson, page, current) {
   /** @type {Map<string, string[]>} */
   let traces = new Map();
   /** @type {SavedWork|null} */
   let work = null;
   /** The IDs of the scenarios that the learner has left out. */
   const omitted = new Set();
-  let [name, problem, isBusy] = [readName(), "", true];
+  let [name, problem, isBusy, lost] = [readName(), "", true, 0];
 
   const chosen = () => work?.scenarios.filter(({ id }) => !omitted.has(id)) ?? [];
   const draw = () => render(content(), dialog);
@@ -114,12 +115,13 @@ export async function showSaveDialog(lab, seat) {
     event.preventDefault();
     if (isBusy) return;
     void run(async () => {
-      const attempts = readAttempts(lesson.id).filter(({ scenario }) => !omitted.has(scenario.split("/")[1]));
+      const attempts = readAttempts(lesson).filter(({ scenario }) => !omitted.has(scenario.split("/")[1]));
       const runs = chosen().flatMap(({ id }) => traces.get(id) ?? []);
       const packed = await packWork(runs, { name, browser: readBrowserId(), attempts });
       saveName(name.trim());
       dialog.close();
-      downloadWork(lab, packed, name);
+      markAsSaved(lesson, omitted);
+      downloadWork(page, packed, name);
     });
   }
 
@@ -130,7 +132,7 @@ export async function showSaveDialog(lab, seat) {
       draw();
     };
     const box = html`<input type="checkbox" .checked="${!omitted.has(scenario.id)}" @change="${toggle}">`;
-    return scenarioRow(scenario, html`<label>${box}${scenario.title}</label>`, problemLine(lesson.id, scenario));
+    return scenarioRow(scenario, html`<label>${box}${scenario.title}</label>`, problemLine(lesson, scenario));
   }
 
   /** @param {InputEvent & {currentTarget: HTMLInputElement}} event */
@@ -141,7 +143,7 @@ export async function showSaveDialog(lab, seat) {
 
   function openAnother() {
     dialog.close();
-    lab.send({ type: "pick_file" });
+    current?.pickFile();
   }
 
   function content() {
@@ -153,6 +155,13 @@ export async function showSaveDialog(lab, seat) {
         <p>${t("The file has everything that you have earned in this browser, whichever step is on the screen.")}</p>
         <p class="muted" role="status" ?hidden="${!status}">${status}</p>
         ${work && html`<ul aria-label="${t("Scenarios in the file")}">${work.scenarios.map(choice)}</ul>`}
+        ${lost > 0 &&
+          html`<p role="alert">${
+            t(
+              "Your runs of {lost:scenario|scenarios} are no longer stored. Replay them to earn their points in the file.",
+              { lost },
+            )
+          }</p>`}
         <label class="named">
           ${t("Your name")}
           <input class="input" autofocus required pattern=".*\\S.*" autocomplete="name" maxlength="80"
@@ -161,12 +170,15 @@ export async function showSaveDialog(lab, seat) {
         <p class="muted file-name" ?hidden="${!file || !name.trim()}">${file &&
           t("Hand in “{file}” as it is.", { file })}</p>
         <p class="muted">${t(
+          "Only this browser keeps your work, and Safari deletes it after a week without a visit.",
+        )}</p>
+        <p class="muted">${t(
           "If your instructor gave you an address, work there. Work from elsewhere may not count.",
         )}</p>
         <p role="alert" ?hidden="${!problem}">${problem}</p>
-        <footer>
+        <footer role="none">
           ${button(t("Save the file"), null, { type: "submit", look: "primary", icon: "download", disabled: !file })}
-          ${button(t("Open a file…"), openAnother, { look: "ghost" })}
+          ${current && button(t("Open a file…"), openAnother, { look: "ghost" })}
         </footer>
       </form>
     `;
@@ -175,8 +187,24 @@ export async function showSaveDialog(lab, seat) {
   await fetchSheet("saved_work");
   const dialog = showDialog("saved-work", content());
   await run(async () => {
-    traces = await collectTraces(lesson.id, { scenario: `${lesson.id}/${lesson.scenario.id}`, seat });
+    traces = await collectTraces(lesson, current);
+    lost = countLost(lesson, traces);
     if (traces.size > 0) work = await packWork([...traces.values()].flat());
+  });
+}
+
+/**
+ * Offer the work on the lesson that the lab shows.
+ * @param {Lab} lab
+ * @param {Seat} seat
+ */
+export function saveFromLab(lab, seat) {
+  const { id, scenario } =
+    /** @type {{id: string, scenario: {id: string}}} */ (/** @type {unknown} */ (lab.uiState.lesson));
+  return showSaveDialog(id, lab, {
+    scenario: `${id}/${scenario.id}`,
+    seat,
+    pickFile: () => lab.send({ type: "pick_file" }),
   });
 }
 

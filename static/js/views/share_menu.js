@@ -50,14 +50,17 @@ export function createShareMenu(button, send, current) {
     /** @type {HTMLElement|null} */ (popup.node.querySelector("[role=group] > li"))?.focus();
   }
 
-  /** @param {boolean} isUnfolded whether to list the formats for other programs */
+  /** @param {boolean} isUnfolded whether to list the formats that few users need */
   function fill(isUnfolded) {
     const { edge, recorded, played, lesson, inAssignment } = current() ?? {};
     // A file opens in another room, which would take the user out of a lesson or a class.
     const opensFiles = !recorded && !lesson && !inAssignment;
     const isSimulated = !recorded && !played;
+    const savesWork = maySaveWork(current() ?? {});
+    const formats = played ? PROGRAM_FORMATS : recorded ? OFFLINE_FORMATS : RUN_FORMATS;
+    // A student who hands in another format than their saved work may lose points.
     const more = isUnfolded
-      ? TOOL_FORMATS.map(download)
+      ? [...savesWork ? formats : [], ...TOOL_FORMATS].map(download)
       : html`<li role="menuitem" tabindex="-1" @click="${unfold}">${icon("dots")}<span>${
         t("More formats…")
       }</span></li>`;
@@ -67,12 +70,12 @@ export function createShareMenu(button, send, current) {
         <span class="faint">${t("{n:step|steps}", { n: edge?.position ?? 0 })}</span>
       </p>
       <ul role="none">
-        ${maySaveWork(current() ?? {}) && item("download", t("Save my work…"), { type: "save_work" }, ".html")}
-        ${(played ? PROGRAM_FORMATS : recorded ? OFFLINE_FORMATS : RUN_FORMATS).map(download)}
+        ${savesWork ? item("download", t("Save my work…"), { type: "save_work" }, ".html") : formats.map(download)}
         ${!recorded && item("link", t("Copy a link to this moment"), { type: "copy_link" })}
         ${isSimulated && item("cast", t("Embed in a page or slides…"), { type: "embed" })}
       </ul>
-      ${isSimulated && html`<ul role="group" aria-label="${t("For other programs")}">${more}</ul>`}
+      ${isSimulated &&
+        html`<ul role="group" aria-label="${savesWork ? t("Other formats") : t("For other programs")}">${more}</ul>`}
       ${opensFiles && html`<ul role="none">${item("export", t("Open a file…"), { type: "pick_file" })}</ul>`}
     `;
     popup.fill(t("Save or share"), content);

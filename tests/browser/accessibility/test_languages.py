@@ -202,6 +202,7 @@ def test_an_offline_page_keeps_the_language_of_its_export(
     page.keyboard.press("e")
     page.get_by_role("region", name="课程").get_by_role("button", name="下一步").click()
     page.get_by_role("button", name="保存或分享").click()
+    page.get_by_role("menuitem", name="更多格式").click()
     with page.expect_download() as waiting:
         page.get_by_role("menuitem", name=re.compile("离线页面")).click()
     saved = tmp_path / "page.html"

@@ -268,5 +268,5 @@ def test_a_lesson_step_switches_gestures_off(page: Page, limited: Server) -> Non
     expect(stage.undo).to_be_visible()
     lab.expect_event(1)
     lab.top.get_by_role("button", name="Save or share").click()
-    expect(lab.top.get_by_role("menuitem", name="This branch as a trace")).to_be_visible()
+    expect(lab.top.get_by_role("menuitem", name="Save my work")).to_be_visible()
     expect(page.get_by_role("menuitem", name="Open a file")).to_have_count(0)

@@ -334,6 +334,7 @@ def test_a_recorded_lesson_can_be_read_but_not_answered(
     page = new_context().new_page()
     Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=log-repair")
     page.get_by_role("button", name="Save or share").click()
+    page.get_by_role("menuitem", name="More formats").click()
     with page.expect_download() as coming:
         page.get_by_role("menuitem", name=re.compile("^Offline page")).click()
     saved = tmp_path / "lesson.html"

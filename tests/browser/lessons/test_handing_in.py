@@ -50,7 +50,9 @@ def test_the_saved_work_of_the_game_on_flp_earns_the_points_of_the_lab(new_conte
     page.get_by_role("link", name=re.compile("^Step 1:")).click()
     expect(page.get_by_role("group", name=re.compile("^Step 1 of"))).to_be_visible()
     share.click()
-    expect(page.get_by_role("menuitem", name="This branch as a trace")).to_be_visible()
+    expect(page.get_by_role("menuitem").filter(has_text=re.compile(r"\.(html|jsonl|raft|zip)"))).to_have_count(1)
+    page.get_by_role("menuitem", name="More formats").click()
+    expect(page.get_by_role("menuitem", name="This branch as a trace")).to_be_focused()
     page.get_by_role("menuitem", name="Save my work").click()
     file = save_as(lab, "Ada Lovelace", "13 of 13 points", autograder.submission)
     assert file.name == f"Ada Lovelace - {the_scenario(LESSON, FLP).title}.html".replace(":", "")
@@ -115,6 +117,28 @@ def test_the_first_answer_survives_a_reload_starting_over_and_a_move_to_another_
     page.get_by_role("menuitem", name="Save my work").click()
     expect(page.get_by_role("dialog")).to_contain_text("3 of 15 points")
     expect(page.get_by_label("Your name")).to_have_value("Ada")
+
+    page.goto(f"{server.url}/chapter/the-raft-algorithm?after=an-election")
+    offer = page.locator(".section-end .work-offer:visible")
+    expect(offer).to_contain_text("You have work on “The Raft algorithm” that isn’t saved in a file yet.")
+    offer.get_by_role("button", name="Save my work").click()
+    save_as(lab, "Ada", "3 of 15 points", tmp_path)
+    expect(offer).to_contain_text("is saved in a file")
+
+
+def test_a_full_storage_is_reported_and_the_work_can_still_be_saved(new_context, server, tmp_path):
+    page = new_context(1280, 720, reduced_motion="reduce").new_page()
+    page.add_init_script("Storage.prototype.setItem = () => { throw new DOMException('', 'QuotaExceededError'); }")
+    lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
+    reader = Reader(page, speed_keys="0==")
+    assert reader.next_input() == "answer"
+    reader.answer(next(iter(the_scenario("the-raft-algorithm", "an-election").questions)))
+    expect(lab.notices).to_contain_text("This browser’s storage is full")
+    lab.notices.get_by_role("button", name="Save my work").click()
+    expect(page.get_by_role("dialog")).to_contain_text("Safari deletes it after a week")
+    page.get_by_role("button", name="Save the file").click()
+    expect(page.get_by_label("Your name")).to_be_focused()
+    assert save_as(lab, "Ada", "of 15 points", tmp_path).name == "Ada - Leader election.html"
 
 
 def test_the_title_of_a_homeworks_problem_takes_one_line(page, server):

@@ -136,15 +136,26 @@ def test_a_scenario_is_completed_with_the_native_digest(page, host, lesson, tmp_
     walk.take()
     walk.expect_the_end()
 
+    is_first = lesson is LESSONS[0]
+    if is_first:
+        page.goto(f"{host.url}/challenge/{lesson.id}/{scenario.id}.html")
+        ProblemPage.of_challenge(page, scenario.challenge).solve()
+        expect(page.locator(".work-offer")).to_contain_text("isn’t saved in a file yet")
     page.get_by_role("button", name="Save my work").click()
     page.get_by_label("Your name").fill("Ada")
     with page.expect_download() as download:
         page.get_by_role("button", name="Save the file").click()
     work = Lab(page).save(download.value, tmp_path)
     # This replays the run natively, and compares its digests.
-    assert main(["grade", "--format", "json", "--out", str(tmp_path / "grades.json"), str(work)]) == 0
-    graded = json.loads((tmp_path / "grades.json").read_bytes())["students"][0]["scenarios"][0]
+    options = "--format", "json", "--out", str(tmp_path / "grades.json"), "--problems", "80" if is_first else "0"
+    assert main(["grade", *options, str(work)]) == 0
+    [sheet] = json.loads((tmp_path / "grades.json").read_bytes())["students"]
+    graded = sheet["scenarios"][0]
     assert (graded["trace"]["status"], graded["score"]) == ("replayed", graded["possible"])
+    if is_first:
+        assert sheet["problems"][0]["score"] == sheet["problems"][0]["possible"] > 0
+        page.goto(f"{host.url}/index.html")
+        expect(page.locator(".work-offer", has_text=lesson.title)).to_contain_text("is saved in a file")
 
 
 @pytest.mark.parametrize("level", LEVELS)

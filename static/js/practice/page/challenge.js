@@ -4,6 +4,7 @@ import { html, render } from "../../page/html.js";
 import { linkButton } from "../../page/buttons.js";
 import { completion, listenToProgress, readProgress, saveProgress } from "../../room/progress.js";
 import { addAttempts, readAttempts } from "../../room/saved_attempts.js";
+import { showWorkOffers } from "../../room/work_offer.js";
 import { t } from "../../words/translate.js";
 import { loadAttempt } from "./attempt.js";
 import { achievement, nextLink } from "./footer.js";
@@ -87,6 +88,7 @@ await loadAttempt(container, {
       saveProgress((progress) => ({ ...progress, challenges: [...new Set([...progress.challenges, scenarioId])] }));
     }
     showCompletion();
+    void showWorkOffers();
   },
   footer: nextLinks,
 });

@@ -1,0 +1,50 @@
+// Whether a learner has work that is in no file yet, and whether the browser can keep it.
+
+import { readJson, storageTrouble, writeJson } from "../page/storage.js";
+import { t } from "../words/translate.js";
+import { WORK_KEY } from "./progress.js";
+import { readAttempts } from "./saved_attempts.js";
+import { readRuns, scenariosWithRuns } from "./saved_work.js";
+
+const KEY = `${WORK_KEY}saved`;
+
+/**
+ * Return a text that changes whenever a scenario gains work. Its traces won't do, because each has its own date.
+ * @param {string} scenario `lesson/scenario`
+ */
+function summarize(scenario) {
+  const runs = Object.values(readRuns(scenario));
+  const goals = new Set(runs.flatMap((run) => run.met ?? []));
+  const answers = new Set(runs.flatMap((run) => Object.keys(run.locked)));
+  const outcomes = new Set(runs.flatMap((run) => run.shown));
+  return [goals.size, answers.size, outcomes.size, readAttempts(scenario).length].join();
+}
+
+/**
+ * @param {string} lesson
+ * @returns {"none"|"unsaved"|"saved"}
+ */
+export function stateOfWork(lesson) {
+  const hasWork = (/** @type {string} */ scenario) =>
+    Object.values(readRuns(scenario)).some(({ key, traces }) => key || traces.length > 0);
+  const [scenarios, saved] = [scenariosWithRuns(lesson).filter(hasWork), readJson(KEY)];
+  if (scenarios.length === 0) return "none";
+  return scenarios.every((each) => saved?.[each] === summarize(each)) ? "saved" : "unsaved";
+}
+
+/**
+ * Record that a file has the work on a lesson, as it is now.
+ * @param {string} lesson
+ * @param {Set<string>} omitted the IDs of the scenarios that the file leaves out
+ */
+export function markAsSaved(lesson, omitted) {
+  const scenarios = scenariosWithRuns(lesson).filter((each) => !omitted.has(each.split("/")[1]));
+  writeJson(KEY, { ...readJson(KEY), ...Object.fromEntries(scenarios.map((each) => [each, summarize(each)])) });
+}
+
+/** Return a warning if the browser has refused to store some work, or else null. */
+export function describeStorageTrouble() {
+  const trouble = storageTrouble(WORK_KEY);
+  if (trouble === "full") return t("This browser’s storage is full. Save your work before you leave this page.");
+  return trouble && t("This browser doesn’t let the lab store your work. Save it before you leave this page.");
+}

@@ -13,7 +13,8 @@
  * @typedef {object} Area
  * @property {number} width
  * @property {number} height including that of the text, if it stands below the picture
- * @property {{min: number, good: number}} text the heights of the text, or zeros if it stands beside the picture
+ * @property {{min: number, good: number, spare?: number}} text the heights of the text, or zeros if it stands beside the
+ *   picture. It gets `spare` more before the views grow beyond their good heights.
  */
 
 /**
@@ -74,9 +75,15 @@ export function shareArea(wishes, area) {
   const [min, good] = [heightOf(chosen, area, "min", isAcross), heightOf(chosen, area, "good", isAcross)];
   // Everything gets the same part of the way from its minimum to its good height.
   const part = Math.max(0, Math.min(1, (area.height - min) / (good - min || 1)));
-  const growth = Math.max(1, area.height / good);
+  const spare = Math.max(0, Math.min(area.text.spare ?? 0, area.height - good));
+  const growth = Math.max(1, (area.height - spare) / good);
   const share = (/** @type {Area["text"]} */ each) => Math.round((each.min + part * (each.good - each.min)) * growth);
   const views = chosen.toSorted((a, b) => ORDER.indexOf(a.view) - ORDER.indexOf(b.view));
   const missing = wishes.find((wish) => wish.isNeeded && !chosen.includes(wish))?.view;
-  return { views: views.map((view) => ({ ...view, height: share(view) })), text: share(area.text), isAcross, missing };
+  return {
+    views: views.map((view) => ({ ...view, height: share(view) })),
+    text: share(area.text) + spare,
+    isAcross,
+    missing,
+  };
 }

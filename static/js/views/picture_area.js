@@ -82,7 +82,8 @@ function wishesOf(vm, isTextWhole) {
  */
 function textSizes(vm, isTextWhole) {
   const lines = isTextWhole ? 440 : document.body.dataset.asks ? 290 : vm.figure ? 140 : 220;
-  return { min: vm.figure ? 165 : 190, good: 60 + lines * (windowIs("narrow") ? 1 : .8) };
+  const min = vm.figure ? 165 : 190;
+  return windowIs("narrow") ? { min, good: 60 + lines, spare: 160 } : { min, good: 60 + .8 * lines };
 }
 
 /** Return the size of the picture and, in the stacked layout, the panel together. */

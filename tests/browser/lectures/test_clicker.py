@@ -242,8 +242,9 @@ def test_a_class_builds_a_rule(new_context, server, frames, scenario, own, popul
         hall.advance_to("close")
         for control in controls_to_change(phone, own):
             control.tap()
-        expect(phone.get_by_role("button", name="Lock in answer")).to_be_in_viewport(ratio=1)
-        phone.get_by_role("button", name="Lock in answer").tap()
+        lock = Lab(hall.phone).lesson.get_by_role("button", name="Lock in answer")
+        expect(lock).to_be_in_viewport(ratio=1)
+        lock.tap()
         expect(phone).to_contain_text("Your vote is in")
         hall.vote_as_classmates(popular, popular)
         hall.advance_to("outcome")

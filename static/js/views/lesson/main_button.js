@@ -3,13 +3,13 @@
 import { button } from "../../page/buttons.js";
 
 /** The buttons that lead on, the most urgent kind first. */
-const MAIN = [".predict .btn.primary", "button.act.next"];
+const MAIN = [".vote-f .btn.primary", ".predict .btn.primary", "button.act.next"];
 
 /**
  * Return the button in a step's text that the learner needs next, or null.
  * @param {Element} text
  */
-export function findMainButton(text) {
+function findMainButton(text) {
   for (const selector of MAIN) {
     const found = [...text.querySelectorAll(selector)].find(({ parentElement }) =>
       parentElement?.checkVisibility({ visibilityProperty: true })
@@ -17,6 +17,18 @@ export function findMainButton(text) {
     if (found) return /** @type {HTMLButtonElement} */ (found);
   }
   return null;
+}
+
+/**
+ * Mark and return the button that the bottom of the panel stands for, or null.
+ * @param {Element} text
+ * @param {boolean} scrolls
+ */
+export function pinMainButton(text, scrolls) {
+  const [before, now] = [text.querySelector("[data-pinned]"), scrolls ? findMainButton(text) : null];
+  if (before !== now) before?.removeAttribute("data-pinned");
+  now?.toggleAttribute("data-pinned", true);
+  return now;
 }
 
 /**

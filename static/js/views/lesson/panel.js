@@ -15,7 +15,7 @@ import { Disturbance } from "./disturbance.js";
 import { canLookBackAt, figureButton, figureOf } from "./ending.js";
 import { goalList } from "./goals.js";
 import { lessonHead } from "./head.js";
-import { findMainButton } from "./main_button.js";
+import { pinMainButton } from "./main_button.js";
 import { Conclusions } from "./moments.js";
 import { attackGoals, madeMoves, moveButtons } from "./moves.js";
 import { lightServers } from "./names.js";
@@ -204,8 +204,7 @@ export function createLessonPanel(root, draw, send, read) {
     // Below the growing list of moves, this button would be out of view.
     const hint = Boolean(status.step.moves?.length) && !status.isReached && text.hintButton(status.step, openHint);
     const saveWork = () => send({ type: "save_work" });
-    const pinned = scrolls ? findMainButton(body) : null;
-    body.classList.toggle("pins", pinned !== null);
+    const pinned = pinMainButton(body, scrolls);
     const prompt = hidesPrompt && questionBox.isOpen ? status.question?.prompt : null;
     const shown = { showsReason, hasMore, hint, pinned, prompt, isUnsent: questionBox.hasUnsentVote };
     const controls = { ...shown, back, forward, resume, readOn, explain, saveWork };

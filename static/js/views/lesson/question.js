@@ -300,8 +300,7 @@ export class QuestionBox {
   /** Whether a student has chosen an answer to the class's vote, and still has to lock it in. */
   get hasUnsentVote() {
     const asking = this.#asking;
-    if (!asking?.open || !asking.mayAnswer || !asking.vm.inAssignment?.votes) return false;
-    return asking.draft !== asking.kind.firstDraft(asking.question);
+    return Boolean(asking?.open && asking.mayAnswer && asking.vm.inAssignment?.votes && asking.draft !== null);
   }
 
   /** @returns {QuestionContext|null} */

@@ -1,4 +1,4 @@
-// How a tabbed layout shares its room between the views and the text.
+// The heights of the views and the text in a tabbed layout.
 
 import assert from "node:assert/strict";
 import { shareArea } from "../../static/js/state/picture_area.js";
@@ -10,12 +10,12 @@ const text = { min: 170, good: 300 };
 /** @param {Parameters<typeof shareArea>} args */
 const viewsOf = (...args) => shareArea(...args).views.map(({ view }) => view);
 
-Deno.test("the cluster steps aside for the logs that a step is about, and stands first if both fit", () => {
+Deno.test("the cluster steps aside for the logs that a step is about, and comes first if both fit", () => {
   assert.deepEqual(viewsOf([logs, stage], { width: 360, height: 550, text }), ["logs"]);
   assert.deepEqual(viewsOf([logs, stage], { width: 360, height: 800, text }), ["stage", "logs"]);
 });
 
-Deno.test("two needed views shrink, and stand side by side in a low area", () => {
+Deno.test("two needed views shrink, and go side by side in a low area", () => {
   const both = [{ ...stage, isNeeded: true }, logs];
   assert.deepEqual(viewsOf(both, { width: 360, height: 550, text }), ["stage", "logs"]);
   assert.ok(shareArea(both, { width: 540, height: 280, text: { min: 0, good: 0 } }).isAcross);
@@ -32,4 +32,9 @@ Deno.test("in every area, the step's subject is shown, and the shares add up to 
       assert.ok(Math.abs(used - height) <= 2, `${width}x${height}`);
     }
   }
+});
+
+Deno.test("a needed view without room is named, so that the learner can switch to it", () => {
+  const { views, missing } = shareArea([logs, { ...stage, isNeeded: true }], { width: 360, height: 450, text });
+  assert.deepEqual([views.map(({ view }) => view), missing], [["logs"], "stage"]);
 });

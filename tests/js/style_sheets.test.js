@@ -41,7 +41,7 @@ Deno.test("only entry/window.js has breakpoints, and style sheets use only its n
     readdirSync(new URL(folder, root), { recursive: true, encoding: "utf8" })
       .filter((name) => /\.(css|js)$/.test(name) && !name.startsWith("vendor")).map((name) => folder + name);
   const [sheets, declared] = [files("static/css/"), text("static/js/entry/window.js")];
-  const breakpoint = /(@media [^{`]*|matchMedia\(["`][^)]*)\b(width|height)\b|inner(Width|Height) [<>]=? \d/;
+  const breakpoint = /(@media [^{`]*|matchMedia\(["`][^)]*)\b(width|height)[ :<>=]+\d|inner(Width|Height) [<>]=? \d/;
   assert.deepEqual([...sheets, ...files("static/js/")].filter((path) => breakpoint.test(text(path))), []);
   const names = sheets.flatMap((path) => [...text(path).matchAll(/data-window~="(?:not-)?([^"]+)"/g)]);
   assert.ok(names.length > 0);

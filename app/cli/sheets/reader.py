@@ -32,7 +32,7 @@ BUTTONS: Final = {
     "next": ".btn.next.ready",
 }
 SUBMIT: Final = ".predict.open .predict-f > .primary:enabled, .lesson-nav > .pinned:enabled"
-"""The button that sends an answer. It stands below a text that scrolls."""
+"""The button that sends an answer. It is below a text that scrolls."""
 NEXT_FRAME: Final = "new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))"
 SETTLED: Final = """async (panel) => {
   const look = () => [panel, ...panel.querySelectorAll(".lesson-body")].map((one) => one.scrollTop) + panel.outerHTML;

@@ -58,7 +58,7 @@ async function fetchStyles(href) {
     text = text.replace(path, await fetchDataUrl(new URL(path, href)));
   }
   return text.replaceAll(":root", ":where(html)[lang]")
-    .replace(/@media ([^{]*)/g, (_, query) => matchMedia(query).matches ? "@media all " : "@media not all ");
+    .replace(/@media ([^{]*)/g, (_, query) => `@media (min-width: ${matchMedia(query).matches ? 0 : 1e9}px) `);
 }
 
 /**

@@ -1,7 +1,7 @@
 // Shares the room of a tabbed layout between the views of the picture and the text. Pure functions.
 
 /**
- * @typedef {object} Wish a view that a step would like to show
+ * @typedef {object} WantedView a view that a step lists
  * @property {string} view "stage", "logs", "inspector" or "picture"
  * @property {number} min the height below which it is of no use
  * @property {number} good the height at which it is easy to read
@@ -12,28 +12,28 @@
 /**
  * @typedef {object} Area
  * @property {number} width
- * @property {number} height including that of the text, if it stands below the picture
- * @property {{min: number, good: number, spare?: number}} text the heights of the text, or zeros if it stands beside the
+ * @property {number} height including that of the text, if it is below the picture
+ * @property {{min: number, good: number, spare?: number}} text the heights of the text, or zeros if it is beside the
  *   picture. It gets `spare` more before the views grow beyond their good heights.
  */
 
 /**
  * @typedef {object} Shares
- * @property {(Wish & {height: number})[]} views
+ * @property {(WantedView & {height: number})[]} views
  * @property {number} text the height of the text
- * @property {boolean} isAcross whether the views stand side by side
+ * @property {boolean} isAcross whether the views are side by side
  * @property {string} [missing] the first needed view that has no room
  */
 
 const MAX_VIEWS = 3;
-/** The widths that two views need to stand side by side. */
+/** The widths that two views need to fit side by side. */
 const ACROSS = { min: 500, good: 820 };
-/** The cluster stands first, and the logs last. */
+/** The cluster comes first, and the logs last. */
 const ORDER = ["stage", "picture", "inspector", "logs"];
 
 /**
  * Return the height that views and the text need together.
- * @param {Wish[]} views
+ * @param {WantedView[]} views
  * @param {Area} area
  * @param {"min"|"good"} size
  * @param {boolean} isAcross
@@ -45,7 +45,7 @@ function heightOf(views, { text }, size, isAcross) {
 
 /**
  * Return how views fit at a size, or null if they do not.
- * @param {Wish[]} views
+ * @param {WantedView[]} views
  * @param {Area} area
  * @param {"min"|"good"} size
  */
@@ -58,18 +58,18 @@ function arrange(views, area, size) {
 }
 
 /**
- * Choose the views and their heights. The first wish is always granted, the other needed ones if they fit at all, and
+ * Choose the views and their heights. The first needed view is always shown, the other needed ones if they fit at all, and
  * the rest only if everything stays easy to read.
- * @param {Wish[]} wishes the most important one first
+ * @param {WantedView[]} wanted the most important one first
  * @param {Area} area
  * @returns {Shares}
  */
-export function shareArea(wishes, area) {
-  /** @type {Wish[]} */
+export function shareArea(wanted, area) {
+  /** @type {WantedView[]} */
   const chosen = [];
-  for (const wish of wishes.toSorted((a, b) => Number(b.isNeeded) - Number(a.isNeeded))) {
-    const fits = arrange([...chosen, wish], area, wish.isNeeded ? "min" : "good") !== null;
-    if (chosen.length < MAX_VIEWS && (fits || (wish.isNeeded && chosen.length === 0))) chosen.push(wish);
+  for (const each of wanted.toSorted((a, b) => Number(b.isNeeded) - Number(a.isNeeded))) {
+    const fits = arrange([...chosen, each], area, each.isNeeded ? "min" : "good") !== null;
+    if (chosen.length < MAX_VIEWS && (fits || (each.isNeeded && chosen.length === 0))) chosen.push(each);
   }
   const { isAcross = false } = arrange(chosen, area, "good") ?? arrange(chosen, area, "min") ?? {};
   const [min, good] = [heightOf(chosen, area, "min", isAcross), heightOf(chosen, area, "good", isAcross)];
@@ -79,7 +79,7 @@ export function shareArea(wishes, area) {
   const growth = Math.max(1, (area.height - spare) / good);
   const share = (/** @type {Area["text"]} */ each) => Math.round((each.min + part * (each.good - each.min)) * growth);
   const views = chosen.toSorted((a, b) => ORDER.indexOf(a.view) - ORDER.indexOf(b.view));
-  const missing = wishes.find((wish) => wish.isNeeded && !chosen.includes(wish))?.view;
+  const missing = wanted.find((each) => each.isNeeded && !chosen.includes(each))?.view;
   return {
     views: views.map((view) => ({ ...view, height: share(view) })),
     text: share(area.text) + spare,

@@ -1,6 +1,6 @@
 // The picture of the tabbed layouts: which views it has, and the sizes of the grid's tracks. css/tabbed.css has the grid.
 
-/** @import { Wish } from "../state/picture_area.js" */
+/** @import { WantedView } from "../state/picture_area.js" */
 /** @import { View, ViewModel } from "../types/view.js" */
 
 import { button } from "../page/buttons.js";
@@ -33,7 +33,7 @@ const logsFrame = ({ layout }) => LOGS_FRAME + (layout?.keepsLogs ? VOTERS_HEAD 
 /**
  * @param {string} view
  * @param {ViewModel} vm
- * @returns {Omit<Wish, "view"|"isNeeded">}
+ * @returns {Omit<WantedView, "view"|"isNeeded">}
  */
 function sizesOf(view, vm) {
   const { layout, subjects = [], figure } = vm;
@@ -51,12 +51,12 @@ function sizesOf(view, vm) {
 }
 
 /**
- * Return the views that a step would like to show with its text, the most important one first.
+ * Return the views that a step lists with its text, the most important one first.
  * @param {ViewModel} vm
  * @param {boolean} isTextWhole whether the text needs all the room that it can get
- * @returns {Wish[]}
+ * @returns {WantedView[]}
  */
-function wishesOf(vm, isTextWhole) {
+function wantedViews(vm, isTextWhole) {
   if (!vm.layout) return [];
   const { main, folded, optional, picture, keepsLogs } = vm.layout;
   const evidence = vm.evidence?.map(panelOf) ?? [];
@@ -108,11 +108,11 @@ function shareWithText(vm, asked) {
   const isTextWhole = isBelow && (asks === "form" || asks === "repair" || Boolean(asks && code !== undefined));
   const text = isBelow ? textSizes(vm, isTextWhole) : { min: 0, good: 0 };
   const { width, height } = measureArea();
-  const wishes = wishesOf(vm, isTextWhole);
+  const wanted = wantedViews(vm, isTextWhole);
   // The views take turns in their order, beginning with the one that was asked for.
-  const needed = wishes.filter(({ isNeeded }) => isNeeded);
+  const needed = wanted.filter(({ isNeeded }) => isNeeded);
   const turn = Math.max(0, needed.findIndex(({ view }) => view === asked));
-  const inTurn = new Set([...needed.slice(turn), ...wishes]);
+  const inTurn = new Set([...needed.slice(turn), ...wanted]);
   return shareArea([...inTurn], { width, height: height - (vm.figure ? NOTES_AREA / width : 0), text });
 }
 

@@ -1,4 +1,4 @@
-// The step's main button. It stands in the text, and moves to the bottom of the panel if the text has to scroll.
+// The step's main button. It is part of the text, and moves to the bottom of the panel if the text has to scroll.
 
 import { button } from "../../page/buttons.js";
 
@@ -20,7 +20,7 @@ function findMainButton(text) {
 }
 
 /**
- * Mark and return the button that the bottom of the panel stands for, or null.
+ * Mark and return the button to repeat at the bottom of the panel, or null.
  * @param {Element} text
  * @param {boolean} scrolls
  */
@@ -32,7 +32,7 @@ export function pinMainButton(text, scrolls) {
 }
 
 /**
- * Draw a button that stands for one in the text.
+ * Draw a copy of a button in the text.
  * @param {HTMLButtonElement} original
  */
 export function drawPinned(original) {

@@ -137,7 +137,7 @@ def test_page_uses_versioned_urls(client: Browser) -> None:
     page = client.get("/lab").text
     named = re.findall(r'(?:href|src)="(/static/[^"]+)"', page)
     assert {Path(address).suffix for address in named} == {".svg", ".js", ".css"}
-    assert len(named) == 5
+    assert len(named) == 6
     assert len({address.split("/")[2] for address in named}) == 1
     for address in named:
         response = client.get(address)

@@ -40,7 +40,7 @@
       tabbed: layout === "split" || layout === "stacked",
       // The lab's panels are about as wide as a phone.
       dense: layout === "split" || SIZES.narrow(size),
-    }).map(([name, applies]) => applies ? name : `not-${name}`);
+    }).map(([name, applies]) => applies ? name : "not-" + name);
     const value = [layout, ...names].join(" ");
     if (root.dataset.window !== value) root.dataset.window = value;
   }

@@ -1,6 +1,7 @@
 // Questions answered by picking a server on the stage or an entry in the logs. Servers are also listed here, for users who cannot see the
 // stage.
 
+import { windowIs } from "../../../page/window.js";
 import { t } from "../../../words/translate.js";
 import { classes, html, icon } from "../../../page/html.js";
 import { option } from "../../answers/option.js";
@@ -23,6 +24,8 @@ function drawPick(asking) {
         ? question.picks === "entries" ? t("Tap an entry in the logs.") : t("Tap a server.")
         : question.picks === "entries"
         ? t("Click an entry in the logs, or use the arrow keys and Enter.")
+        : windowIs("tabbed")
+        ? t("Choose a server, or press its number.")
         : t("Click a server on the stage, or press its number.")
     }</p>`;
   if (question.picks === "servers") {

@@ -21,7 +21,7 @@ SCENARIOS = {
 PROJECTOR, PHONE = Window(1280, 720), Window(390, 844)
 ESSENTIALS = {
     ("the-runbook", 2, "phone"): ['#stage [data-server=S1] :text("Follower")'],
-    ("the-path-of-one-write", 3, "phone"): ['#stage [data-server=S1] :text("disk: x")'],
+    ("the-path-of-one-write", 3, "phone"): ['#stage [data-server=S1] :text("x=2")'],
     ("the-path-of-one-write", 6, "projector"): ['#stage [data-server=S2] .ballot:text("2, voted S4")'],
     ("the-election-restriction", 3, "phone"): ["#cell-S4-2:not(.clipped)", '.mx-band-h :text("future leader")'],
     ("log-repair", 3, "phone"): ["#cell-S1-1:not(.clipped)", '.mx-band-h :text("Committed")'],

@@ -40,6 +40,7 @@ WITHOUT_ROOM: Final = {
         export const areSuggestionsHidden = () => true;
         export const hideSuggestions = () => {};
     """,
+    "room/jumps.js": "export const confirmJump = null; export const isGradedAlone = () => false;",
     "input/cluster_menus.js": "export const clusterMenu = () => null;",
     "state/other_run_player.js": "export const createPlayer = null;",
     "views/palette.js": "export const createPalette = () => ({ open() {}, update() {} });",
@@ -51,6 +52,7 @@ POLICY: Final = (
 )
 """The page's Content Security Policy. It allows the embedded scripts, loaded from blob: URLs, and no network access."""
 INDENTATION: Final = re.compile(r"^ +", re.MULTILINE)
+COMMENT_LINE: Final = re.compile(r"^ *(//|/\*\*|\*).*\n", re.MULTILINE)
 COMPRESSION_LEVEL: Final = 9
 AS_GZIP: Final = 16 + zlib.MAX_WBITS
 
@@ -151,7 +153,7 @@ def standalone_page(template: str, words: Words, content: str, **values: object)
         policy=POLICY.format(nonce=nonce),
         nonce=nonce,
         icon=b64encode((static / "icon.svg").read_bytes()).decode(),
-        script=lambda name: _text(static / "js" / f"{name}.js"),
+        script=lambda name: INDENTATION.sub("", COMMENT_LINE.sub("", _text(static / "js" / f"{name}.js"))),
         style=style,
         packed_styles=lambda names: _packed([orjson.dumps({name: style(name) for name in names})]),
         **values,

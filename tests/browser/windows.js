@@ -51,7 +51,7 @@
   function* logFaults(isWhole) {
     const rows = all("#logs .mx-row[data-server]");
     const cellsOf = (row) => all(".cell", row);
-    const longest = Math.max(...rows.map((row) => cellsOf(row).at(-1)?.getBoundingClientRect().right ?? 0));
+    const longest = Math.max(...rows.flatMap(cellsOf).map((cell) => cell.getBoundingClientRect().right));
     for (const row of rows) {
       const [id, head] = [row.dataset.server, one(".mx-g", row)];
       if (!isInView(head)) yield `the log of ${id} is out of view`;

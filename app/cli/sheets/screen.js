@@ -43,7 +43,8 @@
     definitions: all("#lesson button.word").map((word) => word.dataset.says),
     conclusion: read("#lesson .reveal, #notes .figure-note"),
     red: findRed(),
-    has_changed_rule: all("#stage .rulechips .chip").length > 0,
+    // A small window leaves the rule to the text.
+    has_changed_rule: document.querySelector("#stage .rulechips .chip") !== null,
     blamed: all("#stage .node.culprit").map(serverOf),
     marked: all("#logs .mx-row > .pointed").map((node) => `${serverOf(node)}:${node.dataset.range.replace(" ", "..")}`),
     servers: [...new Set([...drawnServers.filter(isClear).map(serverOf), ...pictured])],

@@ -47,7 +47,7 @@ function sizesOf(view, vm) {
   if (view !== "stage") return { min: 230, good: 360 };
   const client = layout?.folded.includes("clients") ? 0 : 40;
   const isBusy = subjects.some((subject) => !SMALL_SUBJECTS.includes(subject));
-  return { min: (figure && !isBusy ? 140 : 190) + client, good: (isBusy ? 340 : 240) + (figure ? 60 : 0) + client };
+  return { min: (figure && !isBusy ? 140 : 190) + client, good: (figure ? 360 : isBusy ? 340 : 240) + client };
 }
 
 /**
@@ -149,6 +149,7 @@ export function createPictureArea() {
     };
     drawSwitch(missing && button(SWITCHES[missing] ?? t("Show the chart"), switchTo, { look: "ghost other-view" }));
     setData(body, "views", shares && views.map(({ view }) => view).join(" "));
+    setData(body, "missingView", missing ?? null);
     body.toggleAttribute("data-across", isAcross);
     for (const [name, id] of Object.entries(IDS)) {
       const slot = views.findIndex(({ view }) => view === name) + 1;
@@ -157,8 +158,10 @@ export function createPictureArea() {
     const rows = isAcross ? views.toSorted((a, b) => b.height - a.height).slice(0, 1) : views;
     // Something has to take the height that is left.
     const mayBeRigid = !isAcross && (text > 0 || views.some(({ isRigid }) => !isRigid));
+    // The text gets the room that a figure's notes do not need.
+    const unit = vm.figure && hasText && text > 0 ? "px" : "fr";
     const tracks = rows.map(({ min, height, isRigid }) =>
-      isRigid && mayBeRigid ? "minmax(0, max-content)" : `minmax(${rows.length > 1 ? min : 0}px, ${height}fr)`
+      isRigid && mayBeRigid ? "minmax(0, max-content)" : `minmax(${rows.length > 1 ? min : 0}px, ${height}${unit})`
     );
     TRACKS.forEach((name, at) => body.style.setProperty(name, tracks[at] ?? "0"));
     body.style.setProperty("--panel", `${text}fr`);

@@ -213,8 +213,8 @@ export class Notes {
       };
       const arrangement = arrangeNote(staysBelow ? () => [] : sizes, targets[i], scene);
       const { box, lines, numbered } = arrangement;
-      // A target may still be on its way, and until then the note takes no room.
-      const isWaiting = !box && numbered.length === 0 && !staysBelow;
+      // A target may still be on its way, and until then the note takes no room. One in a hidden view will not come.
+      const isWaiting = !box && numbered.length === 0 && !staysBelow && !document.body.dataset.missingView;
       note.classList.toggle("floats", box !== null || isWaiting);
       note.classList.toggle("waiting", isWaiting);
       note.classList.toggle("numbered", numbered.length > 0 || this.#nodes.length > 1);

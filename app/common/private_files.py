@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import sys
 import tempfile
 from pathlib import Path
 
@@ -18,7 +17,7 @@ def write_private(path: Path, content: bytes) -> None:
     try:
         with os.fdopen(handle, "wb") as file:
             file.write(content)
-            if sys.platform != "win32" and os.geteuid() == 0 and path.exists():
+            if hasattr(os, "geteuid") and os.geteuid() == 0 and path.exists():
                 os.fchown(handle, path.stat().st_uid, -1)
         temporary.replace(path)
     finally:

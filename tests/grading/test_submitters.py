@@ -19,9 +19,9 @@ def points(grades):
 
 @pytest.mark.slow
 @pytest.mark.ci_sample("0")
-@pytest.mark.parametrize("first_seed", range(0, 2_000, 80))
-def test_each_student_gets_exactly_their_own_points_or_a_notice(tmp_path, first_seed):
-    for seed in range(first_seed, first_seed + 10 * len(LAYOUTS)):
+@pytest.mark.parametrize("first", range(0, 2_000, 80))
+def test_each_student_gets_exactly_their_own_points_or_a_notice(tmp_path, first):
+    for seed in range(first, first + 10 * len(LAYOUTS)):
         (folder := tmp_path / str(seed)).mkdir()
         made = RandomClass(seed)
         submissions = submissions_in(made.write(folder))

@@ -81,8 +81,12 @@ class Visitor:
         expect(self.lab.server(f"S{select}")).to_have_attribute("aria-pressed", "true")
 
     def tab(self, key: str, name: str) -> None:
-        self.press(key)
-        expect(self.lab.inspector.get_by_role("tab", name=name)).to_have_attribute("aria-selected", "true")
+        bar = self.page.get_by_role("navigation", name="Panels")
+        if bar.is_visible():
+            bar.get_by_role("button", name=name).click()
+        else:
+            self.press(key)
+            expect(self.lab.inspector.get_by_role("tab", name=name)).to_have_attribute("aria-selected", "true")
         expect(self.lab.inspector.get_by_role("tabpanel", name=name)).to_be_visible()
 
     def see(self, text: str) -> None:

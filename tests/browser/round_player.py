@@ -88,6 +88,9 @@ class RoundPlayer:
         self.see(self.repair.prompt)
 
     def build(self, rule: str) -> None:
+        # After a test, a small window shows the rule's summary in place of its form.
+        if self.panel.get_by_role("button", name="Change the rule", exact=True).is_visible():
+            self.press("Change the rule")
         for control in controls_to_change(self.panel, rule):
             (self.use if self.repair.table else self.choose_option)(control)
 

@@ -81,7 +81,7 @@ function wantedViews(vm, isTextWhole) {
  * @param {boolean} isTextWhole
  */
 function textSizes(vm, isTextWhole) {
-  const lines = isTextWhole ? 440 : document.body.dataset.asks ? 290 : vm.figure ? 140 : 220;
+  const lines = isTextWhole ? 640 : document.body.dataset.asks ? 290 : vm.figure ? 140 : 220;
   const min = vm.figure ? 165 : 190;
   return windowIs("narrow") ? { min, good: 60 + lines, spare: 160 } : { min, good: 110 + .75 * lines };
 }

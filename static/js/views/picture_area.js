@@ -137,6 +137,8 @@ export function createPictureArea() {
   let [shown, step] = ["", ""];
   /** @type {string|null} */
   let asked = null;
+  /** @type {ViewModel|undefined} */
+  let latest;
 
   /** @param {ViewModel} vm */
   function draw(vm) {
@@ -170,18 +172,22 @@ export function createPictureArea() {
     body.style.setProperty("--slot-row-h", `${Math.max(ROW.min, Math.floor(row))}px`);
   }
 
-  return {
-    update(vm) {
-      if (!vm.state || (!windowIs("tabbed") && body.dataset.views === undefined)) return;
-      const { panel, asks, code, standing } = body.dataset;
-      const key = JSON.stringify([
-        [innerWidth, innerHeight, document.documentElement.dataset.window, panel, asks, code, standing],
-        [vm.layout, vm.evidence, vm.subjects, vm.side, vm.view, [...vm.shown ?? []], countRows(vm)],
-      ]);
-      const now = `${vm.lessonStep} ${Boolean(vm.figure)}`;
-      if (now !== step) asked = null;
-      if (key !== shown || now !== step) draw(vm);
-      [shown, step] = [key, now];
-    },
-  };
+  /** @param {ViewModel} vm */
+  function update(vm) {
+    latest = vm;
+    if (!vm.state || (!windowIs("tabbed") && body.dataset.views === undefined)) return;
+    const { panel, asks, code, standing } = body.dataset;
+    const key = JSON.stringify([
+      [innerWidth, innerHeight, document.documentElement.dataset.window, panel, asks, code, standing],
+      [vm.layout, vm.evidence, vm.subjects, vm.side, vm.view, [...vm.shown ?? []], countRows(vm)],
+    ]);
+    const now = `${vm.lessonStep} ${Boolean(vm.figure)}`;
+    if (now !== step) asked = null;
+    if (key !== shown || now !== step) draw(vm);
+    [shown, step] = [key, now];
+  }
+
+  // A question opens its form without an update of the lab.
+  new MutationObserver(() => latest && update(latest)).observe(body, { attributeFilter: ["data-asks"] });
+  return { update };
 }

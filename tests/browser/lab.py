@@ -95,6 +95,10 @@ class Lab:
         self.top.get_by_role("button", name="View", exact=True).click()
         self.top.get_by_role("menu", name="View").get_by_text(choice, exact=True).click()
 
+    def main_button(self, label: str) -> Locator:
+        """Locate a step's main button: its copy below a text that scrolls, or else the one in the text."""
+        return self.lesson.locator("button.primary", has_text=label).filter(visible=True).last
+
     def next_frame(self) -> None:
         """Wait until the page has drawn the effects of the last input."""
         self.page.evaluate(NEXT_FRAME)

@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 from websockets.sync.client import ClientConnection, connect
 from websockets.typing import Subprotocol
 
-from app.cli.sheets.reader import SUBMIT, Reader
+from app.cli.sheets.reader import Reader
 from app.common.wire import PROTOCOL
 from app.common.wire.browser import MAX_SPEED
 from app.learning.lessons import Scenario
@@ -210,7 +210,7 @@ class LectureHall(ExitStack):
             Reader(self.phone, speed_keys="").choose(nth=option)
             Lab(self.phone).next_frame()
             assert window_faults(self.phone) == []
-            self.phone.locator(SUBMIT).filter(visible=True).click()
+            self.phone.locator(".predict-f > .primary").click()
             self.phone.locator(".predict.open").wait_for(state="detached")
 
     def vote_as_classmates(self, *choices: str) -> None:

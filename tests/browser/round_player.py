@@ -96,7 +96,7 @@ class RoundPlayer:
 
     def test(self, rule: str) -> None:
         self.build(rule)
-        expect(self.panel.get_by_role("button", name="Test this rule")).to_be_in_viewport(ratio=1)
+        expect(self.lab.main_button("Test this rule")).to_be_in_viewport(ratio=1)
         self.press("Test this rule")
 
     def choose_option(self, radio: Locator) -> None:

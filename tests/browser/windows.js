@@ -40,7 +40,7 @@
     const prompt = one(".predict.open > #question");
     const isPast = prompt && prompt.getBoundingClientRect().top < text.getBoundingClientRect().top;
     if (prompt && !isPast && !isInView(prompt) && !isInView(one(".coming-question"))) yield "the question is out of view";
-    const main = one(".lesson-nav > :is(.pinned, .resume, .next.ready)") ?? one(".predict .primary") ?? one(".act.next");
+    const main = one(".lesson-nav :is(.pinned, .resume, .next.ready)") ?? one(".predict .primary") ?? one(".act.next");
     if (main && !(isInView(main) && isUncovered(main))) yield `"${main.textContent.trim()}" is out of view`;
     const scrolls = text.scrollHeight > text.clientHeight + 10;
     if (scrolls && text.contains(main ?? null)) yield `"${main.textContent.trim()}" scrolls with the text`;

@@ -27,12 +27,10 @@ POLL_MS: Final = 50
 """Playwright's default, which is every animation frame, would keep the browser drawing."""
 BUTTONS: Final = {
     "action": "button.act.next",
-    "resume": ":is(.btn.resume, .tested.chosen .primary, .lesson-body:has(.tested.chosen) + * > .pinned):visible",
+    "resume": ".btn.resume:not([hidden]), .tested.chosen .primary",
     "hint": ":is(.hints, .lesson-nav) > .hintb",
     "next": ".btn.next.ready",
 }
-SUBMIT: Final = ".predict.open .predict-f > .primary:enabled, .lesson-nav > .pinned:enabled"
-"""The button that sends an answer. It is below a text that scrolls."""
 NEXT_FRAME: Final = "new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)))"
 SETTLED: Final = """async (panel) => {
   const look = () => [panel, ...panel.querySelectorAll(".lesson-body")].map((one) => one.scrollTop) + panel.outerHTML;
@@ -82,7 +80,7 @@ class Reader:
     def answer(self, question: Question | None = None) -> None:
         """Give the right answer to a question, or else any answer."""
         self.choose(rule_of(question.right_choice) if question is not None else None)
-        self._click(self.panel.locator(SUBMIT).filter(visible=True))
+        self._click(self._box.locator(".predict-f > .primary:enabled"))
 
     def choose(self, choice: str | None = None, *, nth: int = 0) -> None:
         """Enter `choice`, or else the `nth` possible answer to the open question, without locking it in."""

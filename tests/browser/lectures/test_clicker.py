@@ -242,7 +242,7 @@ def test_a_class_builds_a_rule(new_context, server, frames, scenario, own, popul
         hall.advance_to("close")
         for control in controls_to_change(phone, own):
             control.tap()
-        lock = Lab(hall.phone).lesson.get_by_role("button", name="Lock in answer")
+        lock = Lab(hall.phone).main_button("Lock in answer")
         expect(lock).to_be_in_viewport(ratio=1)
         lock.tap()
         expect(phone).to_contain_text("Your vote is in")

@@ -20,7 +20,9 @@ def test_votes_come_into_view_and_count_only_once_they_are_sent(page, new_contex
         expect(each.lab.lesson.get_by_text(UNSENT)).to_be_in_viewport(ratio=1)
         assert window_faults(each.page) == []
     for each in (amara, ben):
-        each.lab.lesson.get_by_role("button", name="Lock in answer").tap()
+        lock = each.lab.main_button("Lock in answer")
+        expect(lock).to_be_in_viewport(ratio=1)
+        lock.tap()
         expect(each.lab.lesson.get_by_text("Waiting for the class.")).to_be_attached()
         expect(each.lab.lesson.get_by_text(UNSENT)).to_have_count(0)
     expect(dashboard.poll).to_contain_text("2 of 3 answered")

@@ -1,6 +1,7 @@
-// The step's main button. It is part of the text, and moves to the bottom of the panel if the text has to scroll.
+// The step's main button. It is part of the text, and is repeated at the bottom of the panel if the text has to scroll.
 
 import { button } from "../../page/buttons.js";
+import { html } from "../../page/html.js";
 
 /** The buttons that lead on, the most urgent kind first. */
 const MAIN = [".vote-f .btn.primary", ".predict .btn.primary", "button.act.next"];
@@ -32,15 +33,19 @@ export function pinMainButton(text, scrolls) {
 }
 
 /**
- * Draw a copy of a button in the text.
+ * Draw a copy of a button in the text. The keyboard and screen readers have the original.
  * @param {HTMLButtonElement} original
  */
 export function drawPinned(original) {
   const label = original.cloneNode(true);
   for (const spoken of /** @type {Element} */ (label).querySelectorAll(".vh")) spoken.remove();
-  return button(label.textContent?.trim() ?? "", () => original.click(), {
+  const copy = button(label.textContent?.trim() ?? "", () => original.click(), {
     // If the step asks for a gesture, its button is only a hint.
     look: original.matches(".hinted") ? "pinned" : "pinned primary",
+    tabindex: -1,
+    "aria-hidden": "true",
     disabled: original.disabled || original.ariaDisabled === "true",
   });
+  // An element that is hidden from screen readers must not take the focus.
+  return html`<span class="pin" @mousedown="${(/** @type {Event} */ event) => event.preventDefault()}">${copy}</span>`;
 }

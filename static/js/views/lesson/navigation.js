@@ -102,7 +102,7 @@ export function lessonNavigation(
   const onward = isLast ? afterLastStep(status) : { label: t("Next"), follow: forward };
   // While an action is paused, "Go on" replaces the disabled Next, because the action's own button may be out of view.
   const resumes = awaitsPlay(status, acts);
-  // A question's button has no other place, but an optional action gives way to Next.
+  // An optional action gives way to Next.
   const main = pinned?.closest(".predict") || (reason && !resumes) ? pinned : null;
   const hidesNext = resumes || !onward.follow || (isLast && vm.recorded) || Boolean(main && reason);
   const waits = waiting > status.at + (status.step.figure ? 1 : 0) &&

@@ -33,7 +33,8 @@ EXPECT: Final = """async ([wanted, timeout]) => {
     const isReachable = mayScroll && (begins || isDrawn(one(".lesson-nav > .more")));
     if (cut > 1 && !isReachable) yield `${name} is cut off by ${cut.toFixed()} px`;
   }
-  const control = () => all("button").find((each) => isDrawn(each) && plain(each.textContent) === wanted.control);
+  // The main button has a copy below a text that scrolls.
+  const control = () => all("button").findLast((each) => isDrawn(each) && plain(each.textContent) === wanted.control);
   function* problems() {
     const step = one(".steps[role=group]");
     if (!isDrawn(step) || step.ariaLabel !== wanted.step) return yield `the panel is at "${step?.ariaLabel}"`;

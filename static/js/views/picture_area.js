@@ -47,7 +47,9 @@ function sizesOf(view, vm) {
   if (view !== "stage") return { min: 230, good: 360 };
   const client = layout?.folded.includes("clients") ? 0 : 40;
   const isBusy = subjects.some((subject) => !SMALL_SUBJECTS.includes(subject));
-  return { min: (figure && !isBusy ? 140 : 190) + client, good: (figure ? 360 : isBusy ? 340 : 240) + client };
+  const isShared = layout?.keepsLogs || vm.evidence?.map(panelOf).some((each) => each !== "stage" && each in IDS);
+  const good = figure && !isShared ? 360 : (isBusy ? 340 : 240) + (figure ? 60 : 0);
+  return { min: (figure && !isBusy ? 140 : 190) + client, good: good + client };
 }
 
 /**
@@ -161,7 +163,7 @@ export function createPictureArea() {
     // Something has to take the height that is left.
     const mayBeRigid = !isAcross && (text > 0 || views.some(({ isRigid }) => !isRigid));
     // The text gets the room that a figure's notes do not need.
-    const unit = vm.figure && hasText && text > 0 ? "px" : "fr";
+    const unit = vm.figure && hasText && text > 0 && views.length === 1 ? "px" : "fr";
     const tracks = rows.map(({ min, height, isRigid }) =>
       isRigid && mayBeRigid ? "minmax(0, max-content)" : `minmax(${rows.length > 1 ? min : 0}px, ${height}${unit})`
     );

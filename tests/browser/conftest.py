@@ -222,6 +222,18 @@ def without_figures(
     running.stop()
 
 
+@pytest.fixture(autouse=True)
+def _resize_at_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Apply a new window's layout before a test measures it. A page would do that only before its next frame."""
+    resize = Page.set_viewport_size
+
+    def set_viewport_size(page: Page, viewport_size: Any) -> None:
+        resize(page, viewport_size)
+        page.evaluate("dispatchEvent(new Event('resize'))")
+
+    monkeypatch.setattr(Page, "set_viewport_size", set_viewport_size)
+
+
 @pytest.fixture(scope="package")
 def browser(chromium: Path) -> Iterator[Browser]:
     """Launch Chromium for this package only, because Playwright occupies the thread's event loop."""

@@ -70,6 +70,8 @@ def test_a_server_joins_as_a_learner_is_promoted_and_removed(lab: Lab) -> None:
 
     press_on(lab, "S6", "v")
     says(lab, "S6", "follower")
+    # An open menu holds the run, and offers no removal until the promotion is committed.
+    lab.expect_time_to_pass(2)
 
     choose(lab, "S6", "Remove this server…")
     lab.page.get_by_role("menuitem", name="Remove it and leave it running").click()

@@ -4,4 +4,7 @@ from json import JSONDecodeError, loads
 
 from pydantic_core import to_json as dumps
 
-__all__ = ["JSONDecodeError", "dumps", "loads"]
+__all__ = ["Fragment", "JSONDecodeError", "dumps", "loads"]
+
+Fragment = loads
+"""orjson embeds JSON text as it is. Parsing the text first gives the same document."""

@@ -2,11 +2,14 @@
 
 import asyncio
 import json
+import re
+from pathlib import Path
 
 import pytest
 
 from app.learning.practice.documents import part_document
 from app.site import bridge
+from app.site import orjson as site_orjson
 from app.site.application import ROUTERS, build_context, create_app
 from app.site.build.pages import file_of
 from app.site.build.recordings import FrameRecorder, record_crashes, record_openings
@@ -15,6 +18,13 @@ from app.site.openings import openings_of
 from app.storage import MemoryJournal, Record
 from raft_core.practice.proofs import all_proofs
 from tests.catalogue import built_in_lessons
+
+
+def test_the_replacement_of_orjson_has_all_that_the_application_uses():
+    sources = (path.read_text(encoding="utf-8") for path in Path(bridge.__file__).parents[1].rglob("*.py"))
+    used = {name for source in sources for name in re.findall(r"(?<![\w\"])orjson\.(\w+)", source)}
+    assert {"dumps"} <= used <= set(site_orjson.__all__)
+    assert site_orjson.dumps({"steps": site_orjson.Fragment("[1,2]")}) == b'{"steps":[1,2]}'
 
 
 class Storage(dict):

@@ -234,6 +234,9 @@ def test_a_challenge_is_won_and_its_rule_is_demonstrated(page, host):
         expect(move).to_have_attribute("aria-current", "step")
         move.click()
     expect(rules.get_by_text("Goal reached. A confirmed write is gone.")).to_be_visible()
+    rules.get_by_role("button", name="Try the same moves against Raft").click()
+    expect(lab.inspector.locator(".other-run")).to_contain_text("With Raft's rule")
+    lab.top.get_by_role("button", name=re.compile("rule")).click()
 
     rules.get_by_role("button", name="Watch it").first.click()
     expect(page.get_by_role("region", name="Show me").get_by_role("button", name="Pause")).to_be_visible()

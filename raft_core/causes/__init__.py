@@ -6,6 +6,6 @@ is recorded for it while a run plays.
 Read `model` first, and then `answer`, which chooses among the questions of `events`, `servers`, `commits` and
 `requests`. Their answers are traced by `elections`, `entries` and `faults`, which read the run through `history`.
 
-For a harm, read `decision`: it repeats the run (`other_run`) to find which of the `departures` from Raft was the cause.
+For a harm, read `decision`: it finds which of the `departures` from Raft was the cause, by `reruns` of the run.
 `alternative` plays the run that a reader asks for, with the help of `restoration` and `outcomes`.
 """

@@ -5,32 +5,23 @@ with the latest. The decision is a departure at which that prevents the harm, wh
 """
 
 from dataclasses import replace
-from itertools import chain
-from typing import Final
 
 from raft_core.causes.departures import Departure, describe_departures, find_departures, list_departures
-from raft_core.causes.harms import has_recurred, remains
 from raft_core.causes.model import Harm
 from raft_core.causes.other_run import OtherRun
-from raft_core.causes.run import Run
+from raft_core.causes.reruns import Reruns
 from raft_core.causes.work import Work
 from raft_core.ids import ServerId
 from raft_core.sim.intervention import ChangeClock, ForceNewCluster, Wipe
 from raft_core.sim.timeline import KEEP_EVERY, Recorded
 
-MAX_RUN_LENGTHS: Final = 4
-MIN_STEPS: Final = 10_000
-"""A search may simulate this many steps and that many times the run, so that its cost grows no faster than the run."""
-
 
 class DecisionSearch:
-    """The search for the cause of one harm."""
+    """The search for the cause of one harm, among all changed rules or `only` some."""
 
-    def __init__(self, run: Run, harm: Harm) -> None:
-        # The copy keeps the checkpoints that the forks need.
-        self._run, self._harm = replace(run, session=run.session.copy()), harm
-        self._records = [each for each in run.session.timeline.recorded(run.branch) if each.position <= harm.position]
-        self._steps_left = MIN_STEPS + MAX_RUN_LENGTHS * harm.position
+    def __init__(self, reruns: Reruns, harm: Harm, only: tuple[str, ...] = ()) -> None:
+        self._reruns, self._run, self._harm, self._only = reruns, reruns.run, harm, only
+        self._records = [each for each in reruns.records if each.position <= harm.position]
 
     def find_decision(self) -> Work[Departure | None]:
         """Return the decision that caused the harm, or None if no departure from Raft was found to do so."""
@@ -42,42 +33,51 @@ class DecisionSearch:
                 positions += batch
                 yield
             early = min(early, len(positions) - 1)
-            if early == late or self._steps_left <= 0:
+            if early == late or not self._reruns.has_steps:
                 return None
-            if (yield from self._prevents(OtherRun.with_raft(self._run, positions[early]))):
+            if (yield from self._is_early_enough(positions[early])):
                 break
             late, early = early, max(1, 2 * early)
         while early - late > 1:
-            if self._steps_left <= 0:
+            if not self._reruns.has_steps:
                 return None
             middle = (late + early) // 2
-            is_early = yield from self._prevents(OtherRun.with_raft(self._run, positions[middle]))
+            is_early = yield from self._is_early_enough(positions[middle])
             late, early = (late, middle) if is_early else (middle, early)
-        decision = yield from self._choose_variant(positions[early])
+        if (decision := (yield from self._choose_variant(positions[early]))) is None:
+            return None
         decision = yield from self._find_first_time(decision)
         return (yield from self._add_others(decision))
 
     def find_assumption(self) -> Work[Recorded | None]:
         """Return the latest action that breaks one of Raft's assumptions, and without which there is no harm."""
         for record in reversed(self._records):
-            is_suspect = self._steps_left > 0 and isinstance(record.intervention, (Wipe, ForceNewCluster, ChangeClock))
-            if is_suspect and (yield from self._prevents(OtherRun.without(self._run, record.position))):
+            is_suspect = self._reruns.has_steps and isinstance(
+                record.intervention, (Wipe, ForceNewCluster, ChangeClock)
+            )
+            if is_suspect and (
+                yield from self._reruns.prevents(self._harm, OtherRun.without(self._run, record.position))
+            ):
                 return record
         return None
 
-    def _choose_variant(self, position: int) -> Work[Departure]:
+    def _choose_variant(self, position: int) -> Work[Departure | None]:
         """Return the departure that matters, if several variants have one in the same step."""
-        departures, variants = describe_departures(self._run, position), self._run.world(position).settings.variant
+        departures = self._describe(position)
         for departure in departures if len(departures) > 1 else ():
-            kept = tuple(name for name in variants if name not in departure.variants)
-            if (yield from self._prevents(OtherRun.with_raft(self._run, position, kept))):
+            if (
+                yield from self._reruns.prevents(
+                    self._harm, OtherRun.with_raft(self._run, position, departure.variants)
+                )
+            ):
                 return departure
-        return departures[0]
+        return next(iter(departures), None)
 
     def _find_first_time(self, decision: Departure) -> Work[Departure]:
         """Return the first of a series of decisions, because Raft's rule may come too late to undo the earlier ones.
 
-        A stall's series begins after the last action. Otherwise it is the same reply to the same sender in one term.
+        A stall's series begins after the last action. Otherwise it is the same reply to the same sender in one term,
+        since the entry that is at risk was written.
         """
         run, last = self._run, decision.position - 1
         if self._harm.is_stall:
@@ -89,11 +89,12 @@ class DecisionSearch:
         term = run.world(decision.position).server(decision.server).node.current_term
         for position in find_departures(run, first, min(last, first + 2 * KEEP_EVERY)):
             yield
-            for earlier in describe_departures(run, position):
+            has_entry = any(each.node.log.last_index >= self._harm.index for each in run.world(position).members())
+            for earlier in self._describe(position) if has_entry else ():
                 then = run.world(position).server(earlier.server).node.current_term
                 is_same = (earlier.server, earlier.did, then) == (decision.server, decision.did, term)
                 if is_same or (self._harm.is_stall and earlier.did.key == decision.did.key):
-                    return earlier if (yield from self._prevents(OtherRun.with_raft(run, position))) else decision
+                    return earlier if (yield from self._is_early_enough(position)) else decision
         return decision
 
     def _add_others(self, decision: Departure) -> Work[Departure]:
@@ -110,17 +111,13 @@ class DecisionSearch:
         if len(same) < 2:
             return decision
         earliest, *others = same.values()
-        if earliest != decision and not (yield from self._prevents(OtherRun.with_raft(run, earliest.position))):
+        if earliest != decision and not (yield from self._is_early_enough(earliest.position)):
             return decision
         return replace(earliest, others=tuple(each.server for each in others))
 
-    def _prevents(self, preparation: Work[OtherRun]) -> Work[bool]:
-        harm, other = self._harm, (yield from preparation)
-        steps = other.repeat(harm.position, self._run.world(harm.position).time_us)
-        # A violation may only have been delayed. A stall gets no extra time, in which it could end by itself.
-        for _ in steps if harm.is_stall else chain(steps, other.play_on(harm.command)):
-            self._steps_left -= 1
-            if has_recurred(harm, other):
-                return False
-            yield
-        return not remains(harm, other)
+    def _describe(self, position: int) -> list[Departure]:
+        departures = describe_departures(self._run, position)
+        return [each for each in departures if set(self._only) <= set(each.variants)]
+
+    def _is_early_enough(self, position: int) -> Work[bool]:
+        return self._reruns.prevents(self._harm, OtherRun.with_raft(self._run, position, self._only))

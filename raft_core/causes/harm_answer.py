@@ -1,4 +1,4 @@
-"""The answer about a harm: the decision that caused it, and the actions that set that decision up."""
+"""The answer about a harm: the decisions that caused it, and the actions without which it does not happen."""
 
 from collections.abc import Iterator
 from contextlib import suppress
@@ -15,8 +15,9 @@ from raft_core.causes.harm_texts import Causes, Harmed, HarmQuestions
 from raft_core.causes.harms import LOST, find_operation, harm_of
 from raft_core.causes.history import History, SearchLimitError
 from raft_core.causes.model import CausalMoment, Harm, WhyAnswer
-from raft_core.causes.moments import action_at, evidence_ends, explain_departure, moment_at, victory_of
+from raft_core.causes.moments import action_at, evidence_ends, explain_departure, moment_at, name_variants, victory_of
 from raft_core.causes.requests import find_origin
+from raft_core.causes.reruns import Reruns
 from raft_core.causes.run import Run
 from raft_core.causes.texts import Moments, Questions
 from raft_core.causes.work import Work
@@ -34,6 +35,7 @@ from raft_core.status.model import WrongAnswer
 from raft_core.status.severity import is_unsafe
 
 MAX_ACTIONS: Final = 4
+"""The number of actions that are listed although the limit on work did not allow a run without them."""
 MAX_EVENTS: Final = 3
 MAX_CONSEQUENCES: Final = 2
 MAX_CHAIN_LENGTH: Final = 12
@@ -46,7 +48,8 @@ def explain_harm(run: Run, harm: Harm) -> Work[WhyAnswer | None]:
         return run.explained[harm]
     # A write that a leader lacks has the cause of that violation, so that both questions lead to one decision.
     root = harm_of(run, harm.finding) if harm.finding and harm.is_confirmed_write else harm
-    history, search = History(run, harm.position), DecisionSearch(run, root)
+    history, reruns = History(run, harm.position), Reruns(run, harm.position)
+    search, decision = DecisionSearch(reruns, root), None
     question, last = _describe_harm(history, harm)
     request = find_operation(history.world(harm.position), harm.wrong) if harm.wrong else None
     if request is not None and request.read == "local":
@@ -63,19 +66,44 @@ def explain_harm(run: Run, harm: Harm) -> Work[WhyAnswer | None]:
         cause = action_at(history, record.position, action.server)
     else:
         says, cause = Causes.unknown(), evidence_ends(history, harm.position, *last.servers)
-    earlier: list[CausalMoment] = []
-    # The cause is reported even if the actions before it lie too far back.
-    with suppress(SearchLimitError):
-        for moment in _trace_setup(history, harm, cause, last):
-            earlier.append(moment)
-            yield
-        earlier += _list_consequences(history, cause, earlier)
-        if cause.instead and all(moment.kind == "event" for moment in earlier):
-            earlier += trace_variant(history, cause.position)
-    answer = WhyAnswer(question, says, _select(earlier, cause, last), harm, cause.position)
+    causes = [cause]
+    for name in (yield from reruns.list_needed_rules(harm, decision.variants)) if decision else ():
+        if other := (yield from DecisionSearch(reruns, harm, (name,)).find_decision()):
+            also, moment = explain_departure(history, other)
+            causes.append(moment)
+        else:
+            also = Causes.rule_needed(name_variants([name]))
+        says = Causes.also(first=says, second=also)
+    moments = yield from _list_moments(history, reruns, harm, causes, last)
+    answer = WhyAnswer(question, says, moments, harm, cause.position)
     if not harm.is_stall or harm.finding:
         run.explained[harm] = answer
     return answer
+
+
+def _list_moments(
+    history: History, reruns: Reruns, harm: Harm, causes: list[CausalMoment], last: CausalMoment
+) -> Work[list[CausalMoment]]:
+    """Return the causes, the harm, the events between and the needed actions, in the order in which they happened."""
+    traced: list[CausalMoment] = []
+    # The cause is reported even if the actions before it lie too far back.
+    with suppress(SearchLimitError):
+        for moment in _trace_setup(history, harm, causes[0], last):
+            traced.append(moment)
+            yield
+    events = [moment for moment in traced if moment.kind == "event"]
+    events += _list_consequences(history, min(each.position for each in causes), events)
+    actions: dict[int, CausalMoment] = {}
+    for moment in (*causes, *traced):
+        if moment.directive:
+            actions.setdefault(moment.position, moment)
+    needed = yield from reruns.judge_actions(harm)
+    origins = [moment for position, moment in actions.items() if position not in needed][:MAX_ACTIONS]
+    origins += [actions.get(position) or action_at(history, position) for position in needed if needed[position]]
+    if not origins:
+        settings = [moment for moment in traced if moment.kind == "setting"]
+        origins = settings[:1] or (trace_variant(history, causes[0].position) if causes[0].instead else [])
+    return sorted(dict.fromkeys([*origins, *causes, *events, last]), key=lambda moment: moment.position)
 
 
 def _describe_harm(history: History, harm: Harm) -> tuple[Phrase, CausalMoment]:
@@ -159,15 +187,17 @@ def _trace_setup(history: History, harm: Harm, cause: CausalMoment, last: Causal
             yield from _only_actions(trace_term(history, server, term - 1, history.position))
 
 
-def _list_consequences(history: History, cause: CausalMoment, known: list[CausalMoment]) -> list[CausalMoment]:
-    """Return the first violations between a cause and its harm, in steps that have no moment yet."""
-    told, moments = {moment.position for moment in known}, list[CausalMoment]()
-    events = sum(moment.kind == "event" for moment in known)
-    for finding in history.run.checks.findings:
-        if cause.position < finding.position < history.position and finding.position not in told:
-            told.add(finding.position)
-            moments.append(moment_at(history, finding.position, translatable(finding.says), *finding.servers))
-    return moments[: min(MAX_CONSEQUENCES, max(0, MAX_EVENTS - events))]
+def _list_consequences(history: History, cause: int, events: list[CausalMoment]) -> list[CausalMoment]:
+    """Return the first violation of each property since the position of a cause, in steps that have no moment yet."""
+    told, first = {moment.position for moment in events}, dict[str, Finding]()
+    for each in history.run.checks.findings:
+        # A write that is not on disk makes no difference unless its server crashes.
+        is_idle = each.property == "durability" and history.find_last_crash(each.servers[0]) < each.position
+        if cause < each.position < history.position and each.position not in told and not is_idle:
+            told.add(each.position)
+            first.setdefault(each.property, each)
+    chosen = list(first.values())[: min(MAX_CONSEQUENCES, max(0, MAX_EVENTS - len(events)))]
+    return [moment_at(history, each.position, translatable(each.says), *each.servers) for each in chosen]
 
 
 def _trace_entry(history: History, index: int, servers: tuple[ServerId, ...]) -> Iterator[CausalMoment]:
@@ -250,14 +280,3 @@ def _trace_faults(history: History, server: ServerId, position: int) -> Iterator
 
 def _only_actions(moments: list[CausalMoment]) -> Iterator[CausalMoment]:
     return (moment for moment in moments if moment.directive)
-
-
-def _select(earlier: list[CausalMoment], cause: CausalMoment, last: CausalMoment) -> list[CausalMoment]:
-    """Return the cause, the harm, the events and the most telling actions, in the order in which they happened."""
-    origins: dict[int, CausalMoment] = {cause.position: cause} if cause.directive else {}
-    for moment in earlier:
-        if moment.directive or (moment.kind == "setting" and not origins):
-            origins.setdefault(moment.position, moment)
-    events = [moment for moment in earlier if moment.kind == "event"]
-    chosen = dict.fromkeys([*list(origins.values())[:MAX_ACTIONS], cause, *events, last])
-    return sorted(chosen, key=lambda moment: moment.position)

@@ -38,6 +38,8 @@ class Causes(Texts):
     """The causes of a harm."""
 
     changed_rule = Text("{server} {did}, under the changed rule {rules}.")
+    also = Text("{first} It took a further change too: {second}")
+    rule_needed = Text("the rule {rules}.")
     title = Text("“{title}”")
     decided = Text("{server} {did}.")
     local_read = Text(
@@ -105,7 +107,7 @@ class Outcomes(Texts):
     other_write = Text("In that run, {facts}.")
     restored_earlier = Text("The changed rule had also gone wrong earlier, so this run uses Raft's from {time} on.")
     unsafe = Text("Safety is broken in that run too: {finding}")
-    impossible = Text("These later lines of the script are no longer possible: {actions}.")
+    impossible = Text("These later actions are no longer possible: {actions}.")
 
 
 class Upheld(Texts):

@@ -2,8 +2,8 @@
 
 from typing import Final
 
-from raft_core.causes.entries import command_at, find_entry
-from raft_core.causes.history import History, find_event, leads
+from raft_core.causes.entries import command_at
+from raft_core.causes.history import History, find_event
 from raft_core.causes.model import Harm
 from raft_core.causes.other_run import OtherRun
 from raft_core.causes.run import Run
@@ -11,12 +11,12 @@ from raft_core.check import Finding
 from raft_core.check.finding import PROPERTIES
 from raft_core.diagnosis.reach import has_connected_majority, leaders_of
 from raft_core.event import ClientCompleted
+from raft_core.ids import server_number
 from raft_core.phrase import Phrase
 from raft_core.sim.client import Operation
 from raft_core.sim.world import World
 from raft_core.status.model import WrongAnswer
 from raft_core.status.severity import is_unsafe
-from raft_core.status.writes import find_effect
 from raft_core.variant import find
 
 LOST: Final = ("gone", "disputed")
@@ -30,20 +30,23 @@ ABOUT_COMMITS: Final = frozenset(
 
 def find_harm_at(run: Run, position: int) -> Harm | None:
     """Return the harm that the step at a position did to a client, or else to a property."""
+    findings = [each for each in run.checks.findings if each.position == position > 0]
+    if verdict := next((each for each in run.status.at(position).harms if each.position == position > 0), None):
+        if verdict.client:
+            return find_harm_to(run, verdict.client, verdict.serial, position)
+        return harm_of(run, next(each for each in findings if each.property == verdict.property and is_unsafe(each)))
     known = {(each.client, each.serial) for each in run.status.at(max(0, position - 1)).wrong_answers}
     for wrong in run.status.at(position).wrong_answers:
         if (wrong.client, wrong.serial) not in known:
             return find_harm_to(run, wrong.client, wrong.serial, position)
-    findings = [each for each in run.checks.findings if each.position == position > 0]
-    return harm_of(run, min(findings, key=lambda each: PROPERTIES.index(each.property))) if findings else None
+    first = min(findings, key=lambda each: (not is_unsafe(each), PROPERTIES.index(each.property)), default=None)
+    return first and harm_of(run, first)
 
 
 def find_latest_harm(run: Run, position: int) -> Harm | None:
-    """Return the latest harm to a recent request, or else the latest violation up to a position."""
-    harms = (find_harm_to(run, each.client, each.serial, position) for each in run.status.at(position).wrong_answers)
-    findings = run.session.findings(run.branch, position)
-    latest = max(filter(None, harms), key=lambda harm: harm.position, default=None)
-    return latest or (find_harm_at(run, findings[-1].position) if findings else None)
+    """Return the most important harm up to a position, or else the latest departure from Raft."""
+    causes = run.status.at(position).harms[:1] or run.session.findings(run.branch, position)[-1:]
+    return find_harm_at(run, causes[0].position) if causes else None
 
 
 def find_harm_to(run: Run, client: str, serial: int, last: int) -> Harm | None:
@@ -60,34 +63,17 @@ def find_harm_to(run: Run, client: str, serial: int, last: int) -> Harm | None:
 
 
 def _find_violation_about(run: Run, client: str, serial: int, last: int) -> Harm | None:
-    """Return the harm to a request that only a checker has found so far."""
-    recent = run.world(last).clients[client].recent
-    request = next((each for each in recent if each.command.serial_number == serial), None)
-    if request is None:
-        return None
-    findings = reversed(run.session.findings(run.branch, last))
-    return next(filter(None, (_relate_to_request(History(run, last), each, request) for each in findings)), None)
-
-
-def _relate_to_request(history: History, finding: Finding, request: Operation) -> Harm | None:
-    """Return a violation as a harm to a request, if it is about its answer or about a newer leader that lacks it."""
-    command = request.command
-    if finding.property == "linearizability":
-        return harm if (harm := harm_of(history.run, finding)).command == command else None
-    if finding.property != "leader_completeness" or request.outcome != "ok" or command.op == "get":
-        return None
-    # A write is not judged lost until it is replaced, which may be long after the election that dooms it.
-    confirmed, index = (
-        history.find_end(command.client_id, command.serial_number),
-        find_effect(history.committed_log, request),
+    """Return the harm to a request that is not wrong yet: a later leader lacks it, or a checker has objected to it."""
+    findings = run.session.findings(run.branch, last)[::-1]
+    if found := run.status.find_wrong_answer(client, serial, last, is_doomed=True):
+        position, doomed = found
+        leader, command = server_number(doomed.servers[0]), find_operation(run.world(position), doomed).command
+        elected = next(each for each in findings if (each.property, each.servers) == ("leader_completeness", (leader,)))
+        return Harm(position, command, doomed.indices[0], elected, is_confirmed_write=True)
+    harms = (harm_of(run, each) for each in findings if each.property == "linearizability")
+    return next(
+        (e for e in harms if e.command and (e.command.client_id, e.command.serial_number) == (client, serial)), None
     )
-    position, leader = max(finding.position, confirmed), finding.servers[0]
-    term = history.node(leader, finding.position).current_term
-    if not leads(history.world(position), leader, term) or term <= history.node(request.server, confirmed).current_term:
-        return None
-    logs = (history.node(leader, at).log for at in (position, history.position))
-    is_missing = all(index > log.base_index and not find_entry(log, lambda each: each == command) for log in logs)
-    return Harm(position, command, index, finding, is_confirmed_write=True) if is_missing else None
 
 
 def harm_of(run: Run, finding: Finding) -> Harm:
@@ -114,14 +100,15 @@ def find_stall(history: History, request: Operation | None = None) -> Harm | Non
 
 def has_recurred(harm: Harm, other: OtherRun) -> bool:
     """Return whether another run has just done the same harm."""
-    if harm.wrong is not None and harm.command is not None:
-        request = harm.command.client_id, other.match(harm.command).serial_number
-        return any((each.client, each.serial) == request for each in other.run.status.latest.wrong_answers)
+    if (harm.wrong is not None or harm.is_confirmed_write) and harm.command is not None:
+        request, status = (harm.command.client_id, other.match(harm.command).serial_number), other.run.status.latest
+        return any((each.client, each.serial) == request for each in (*status.wrong_answers, *status.doomed_writes))
     if harm.finding is None or not (findings := other.run.checks.findings):
         return False
     name, original = harm.finding.property, other.original.checks.findings
     earlier = [each.servers for each in original if each.property == name and each.position < harm.position]
-    return any(each.property == name and each.servers not in earlier for each in findings)
+    alike = (each for each in findings if each.property == name and is_unsafe(each) >= is_unsafe(harm.finding))
+    return any(each.servers not in earlier for each in alike)
 
 
 def remains(harm: Harm, other: OtherRun) -> bool:

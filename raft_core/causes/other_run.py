@@ -1,6 +1,6 @@
 """A run that differs from the original in one thing: an action is left out, or Raft's rules are restored."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
@@ -40,29 +40,32 @@ class OtherRun:
         self._note_requests()
 
     @classmethod
-    def without(cls, original: Run, action: int) -> "Work[OtherRun]":
-        """Prepare the run without the action at a position. Raises ValueError if there is none."""
+    def without(cls, original: Run, *actions: int) -> "Work[OtherRun]":
+        """Prepare the run without the actions at some positions. Raises ValueError if one of them has none."""
         records = original.session.timeline.recorded(original.branch)
-        omitted = [record.position for record in records].index(action)
-        position = _first_of_gesture(records[: omitted + 1]).position - 1
+        places = map([record.position for record in records].index, actions)
+        omitted = {each.position: each for place in places for each in list_gesture(records[: place + 1])}
+        position = min(omitted) - 1
         yield from original.session.prepare_fork(original.branch, position)
-        other = cls(original, position, records[omitted + 1 :])
-        other._match_request(records[omitted], None)
+        later = [each for each in records if each.position > position and each.position not in omitted]
+        other = cls(original, position, later)
+        for record in omitted.values():
+            other._match_request(record, None)
         return other
 
     @classmethod
-    def with_raft(cls, original: Run, decision: int, kept: tuple[str, ...] = ()) -> "Work[OtherRun]":
-        """Prepare the run that has no variants but the `kept` ones, from just before the step at a position."""
+    def with_raft(cls, original: Run, decision: int, only: tuple[str, ...] = ()) -> "Work[OtherRun]":
+        """Prepare the run without its variants, or without `only` some, from just before the step at a position."""
         position, records = decision - 1, original.session.timeline.recorded(original.branch)
         yield from original.session.prepare_fork(original.branch, position)
-        later = [each for record in records if record.position >= decision and (each := _without_variant(record))]
+        later = [each for one in records if one.position >= decision and (each := _without_variants(one, only))]
         holder = original.branch.holder(decision)
         if decision in holder.settled_from and decision not in holder.recorded:
             settle = next(record for record in reversed(records) if record.position < decision)
             count = settle.count and settle.count - (decision - settle.position)
             later.insert(0, Recorded(decision, holder.settled_from[decision], None, count=count))
         other = cls(original, position, later)
-        other._intervene(SetSetting((("variant", ",".join(kept) or "none"),)))
+        other._intervene(SetSetting((("variant", _leave_out(original.world(position).settings.variant, only)),)))
         return other
 
     def repeat(self, last: int, until_us: int) -> Iterator[Step]:
@@ -164,21 +167,30 @@ class OtherRun:
                 self._requests[event.client, serial].server = event.server
 
 
-def _without_variant(record: Recorded) -> Recorded | None:
-    """Return a record that changes no rule, or None if it does nothing else."""
+def _leave_out(variants: Sequence[str], only: tuple[str, ...]) -> str:
+    return ",".join(name for name in variants if only and name not in only) or "none"
+
+
+def _without_variants(record: Recorded, only: tuple[str, ...]) -> Recorded | None:
+    """Return a record that sets no variant, or all but `only` some. Return None if nothing is left of it."""
     if not isinstance(record.intervention, SetSetting):
         return record
-    pairs = tuple(pair for pair in record.intervention.pairs if pair[0] != "variant")
+    pairs = tuple(
+        (key, _leave_out(value.split(","), only) if key == "variant" else value)
+        for key, value in record.intervention.pairs
+        if only or key != "variant"
+    )
     return replace(record, intervention=SetSetting(pairs)) if pairs else None
 
 
-def _first_of_gesture(records: list[Recorded]) -> Recorded:
-    """Return the last record, or the earlier one with which the same drag of several servers began."""
-    first = records[-1]
+def list_gesture(records: list[Recorded]) -> list[Recorded]:
+    """Return the last record, after the earlier ones of the same drag of several servers."""
+    gesture = records[-1:]
     for record in reversed(records[:-1]):
+        first = gesture[0]
         is_adjacent = (record.position, record.time_us) == (first.position - 1, first.time_us)
         is_drag = isinstance(first.intervention, Partition) and isinstance(record.intervention, (Isolate, Partition))
         if not (is_adjacent and is_drag):
             break
-        first = record
-    return first
+        gesture.insert(0, record)
+    return gesture

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from raft_core.causes.decision import DecisionSearch
 from raft_core.causes.harms import find_latest_harm, harm_of
 from raft_core.causes.model import Harm
+from raft_core.causes.reruns import Reruns
 from raft_core.causes.run import Run
 from raft_core.causes.work import finish
 from raft_core.check import Finding
@@ -56,7 +57,7 @@ def find_culprits(session: Session, variants: tuple[str, ...]) -> dict[str, int]
 
 def find_deciders(run: Run, harm: Harm) -> dict[str, int]:
     """Return the servers whose decision *Why* names for a harm, each with the position of that decision."""
-    decision = finish(DecisionSearch(run, harm).find_decision())
+    decision = finish(DecisionSearch(Reruns(run, harm.position), harm).find_decision())
     if decision is None:
         return {}
     return {SERVER_NAMES[server]: decision.position for server in (decision.server, *decision.others)}

@@ -7,7 +7,7 @@ from typing import Final
 
 from raft_core.causes.answer import find_answers
 from raft_core.causes.departures import find_departures
-from raft_core.causes.harms import LONG_WAIT_TIMEOUTS, LOST
+from raft_core.causes.harms import LONG_WAIT_TIMEOUTS
 from raft_core.causes.model import Subject
 from raft_core.causes.run import Run
 from raft_core.causes.work import Work
@@ -18,13 +18,6 @@ from raft_core.sim.world import World
 
 RECENT_STEPS: Final = 200
 """The number of steps in which a departure from Raft is looked for, if the goal is no harm that *Why* explains."""
-WRONG_ANSWERS: Final = dict.fromkeys(LOST, "lost_write") | {
-    "stale": "stale_read",
-    "contradicted": "stale_read",
-    "twice": "ran_twice",
-    "denied": "false_failure",
-}
-"""The kind of harm that each kind of wrong answer is."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -62,16 +55,13 @@ def _names_decision(run: Run, subject: Subject) -> Work[bool]:
 
 def _list_harms(run: Run, position: int) -> Iterator[Success]:
     world = run.world(position)
-    for wrong in run.status.at(position).wrong_answers:
-        if found := run.status.find_wrong_answer(wrong.client, wrong.serial, position):
-            # A read that misses a lost write only shows that loss.
-            loss = wrong.missed and run.status.find_wrong_answer(wrong.missed.client, wrong.missed.serial, position)
-            if not (loss and loss[1].kind in LOST):
-                yield Success(WRONG_ANSWERS[wrong.kind], Subject(found[0]))
-    findings = run.session.findings(run.branch, position)
-    diverged = [each for each in findings if each.property == "state_machine_safety"]
-    if diverged and HARMS["different_values"](world):
-        yield Success("different_values", Subject(diverged[-1].position))
+    harms = run.status.at(position).harms
+    for harm in harms:
+        if harm.client:
+            yield Success(harm.kind, Subject(harm.position))
+        elif harm.property == "state_machine_safety" and HARMS["different_values"](world):
+            # If a client's write is among the values that differ, that remains the subject.
+            yield Success("different_values", Subject(harms[0].position))
     for request in _list_long_waits(world):
         command = request.command
         yield Success("no_answer", Subject(_find_start(run, command, position), now=position, client=command.client_id))

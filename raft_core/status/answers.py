@@ -83,13 +83,14 @@ class KeyHistories:
         findings: Sequence[Finding],
         before: Sequence[WrongAnswer],
         unknown_logs: Collection[ServerId],
-    ) -> list[WrongAnswer]:
-        """Return the recent writes that are wrong now. `before` has the verdicts at the previous position."""
+    ) -> tuple[list[WrongAnswer], list[WrongAnswer]]:
+        """Return the recent writes that are wrong now, and the doomed ones. `before` has the previous wrong answers."""
         recent = self._list_recent()
         judge = WriteJudge(world, checks, findings, [each for each in recent if each.is_stale], unknown_logs)
         known = {(each.client, each.serial): each for each in before}
-        verdicts = [judge.judge(each, known.get(_name(each))) for each in recent if each.command.op != "get"]
-        return [verdict for verdict in verdicts if verdict is not None]
+        verdicts = [(each, judge.judge(each, known.get(_name(each)))) for each in recent if each.command.op != "get"]
+        doomed = (judge.find_doom(write) for write, verdict in verdicts if verdict is None)
+        return [verdict for _, verdict in verdicts if verdict is not None], list(filter(None, doomed))
 
     def _list_recent(self) -> list[Operation]:
         return [each for client in self.clients.values() for each in (client.pending, *client.recent) if each]

@@ -18,6 +18,7 @@ from raft_core.sim.world import World
 from raft_core.status.answers import KeyHistories
 from raft_core.status.availability import AvailabilityJudge, find_late_senders, judge_leadership
 from raft_core.status.connections import Connectivity
+from raft_core.status.harms import list_harms
 from raft_core.status.model import Status, WrongAnswer, names_of
 from raft_core.status.trouble import ATTEMPTS, Attempts, find_unaware
 
@@ -59,7 +60,7 @@ class StatusHistory:
         self._connections = Connectivity(start)
         self._triggers: frozenset[type] = RELEVANT
         self._depends_on_messages = True
-        self.latest = self._judge_cluster(start, checks, [])
+        self.latest = self._judge_cluster(start, checks)
         self._positions = [0]
         self._statuses = {0: self.latest}
         # The position of each commit, and the committed index after it.
@@ -90,10 +91,13 @@ class StatusHistory:
         """Return the position at which an index was first committed. Raises IndexError if it has not been."""
         return self._commits[bisect_left(self._commits, index, key=itemgetter(1))][0]
 
-    def find_wrong_answer(self, client: str, serial: int, last: int) -> tuple[int, WrongAnswer] | None:
-        """Return the first position up to `last` at which a request was judged wrong, with the verdict."""
+    def find_wrong_answer(
+        self, client: str, serial: int, last: int, *, is_doomed: bool = False
+    ) -> tuple[int, WrongAnswer] | None:
+        """Return the first position up to `last` at which a request was judged wrong or doomed, with the verdict."""
         for position in self._positions[: bisect_right(self._positions, last)]:
-            for wrong in self._statuses[position].wrong_answers:
+            status = self._statuses[position]
+            for wrong in status.doomed_writes if is_doomed else status.wrong_answers:
                 if (wrong.client, wrong.serial) == (client, serial):
                     return position, wrong
         return None
@@ -113,18 +117,14 @@ class StatusHistory:
             self._commits.append((step.position, checks.committed_index))
         has_requests = world.clients != self._answers.clients
         is_imported = self._shown_findings is not None
-        if not (kinds or has_requests or step.cause.intervention or self._depends_on_messages or is_imported):
+        is_needed = kinds or has_requests or step.cause.intervention or self._depends_on_messages or is_imported
+        if not (is_needed or (checks.findings and checks.findings[-1].position == step.position)):
             return
         if has_requests:
             self._answers.add(world, checks.committed_log, is_linearizable=not (checks.findings or is_imported))
-        wrong = self._list_wrong_answers(world, checks, unknown_logs, kinds)
-        if self._note_change(world, step, kinds):
-            status = self._judge_cluster(world, checks, wrong)
-        elif wrong != self.latest.wrong_answers:
-            status = replace(self.latest, wrong_answers=wrong)
-        else:
-            return
-        if status != self.latest:
+        status = self._judge_cluster(world, checks) if self._note_change(world, step, kinds) else self.latest
+        status = self._add_harms(status, world, checks, unknown_logs, kinds)
+        if status is not self.latest and status != self.latest:
             self.latest = self._statuses[step.position] = status
             self._positions.append(step.position)
 
@@ -141,7 +141,7 @@ class StatusHistory:
             self._attempts.add(step)
         return bool(is_changed or self._depends_on_messages or kinds & self._triggers)
 
-    def _judge_cluster(self, world: World, checks: Checks, wrong: list[WrongAnswer]) -> Status:
+    def _judge_cluster(self, world: World, checks: Checks) -> Status:
         removed = removed_servers(world)
         leaders = {server.node.name: judge_leadership(world, server.node) for server in leaders_of(world)}
         availability = trouble = None
@@ -151,7 +151,7 @@ class StatusHistory:
             if availability.verdict != "stuck" and world.external is None:
                 trouble = find_unaware(world, removed, availability) if removed else None
                 trouble = trouble or self._attempts.find_trouble(world, checks)
-        status = Status(availability, leaders, names_of(removed), trouble, wrong)
+        status = Status(availability, leaders, names_of(removed), trouble, [])
         self._choose_triggers(world, status)
         return status
 
@@ -172,14 +172,21 @@ class StatusHistory:
             if availability.verdict == "stuck" or not reaches_quorum(world, informed):
                 self._triggers, self._depends_on_messages = RELEVANT, bool(find_late_senders(world))
 
-    def _list_wrong_answers(
-        self, world: World, checks: Checks, unknown_logs: Collection[ServerId], kinds: frozenset[type]
-    ) -> list[WrongAnswer]:
-        reads, before = self._answers.list_wrong_reads(), self.latest.wrong_answers
+    def _add_harms(
+        self, status: Status, world: World, checks: Checks, unknown_logs: Collection[ServerId], kinds: frozenset[type]
+    ) -> Status:
+        """Return a status with the wrong answers and the harms as of a world."""
+        before, wrong, doomed = self.latest, self._answers.list_wrong_reads(), list[WrongAnswer]()
         shown = checks.findings if self._shown_findings is None else self._shown_findings
         findings = [each for each in shown if each.property != "liveness"] if shown else []
         is_checked = world.external is None and self._shown_findings is None
         # A write that goes wrong violates a property, unless it is lost with the disks.
-        if is_checked and not (findings or before or happened.DiskWiped in kinds):
-            return reads
-        return [*reads, *self._answers.list_wrong_writes(world, checks, findings, before, unknown_logs)]
+        if not is_checked or findings or before.wrong_answers or happened.DiskWiped in kinds:
+            writes, doomed = self._answers.list_wrong_writes(
+                world, checks, findings, before.wrong_answers, unknown_logs
+            )
+            wrong += writes
+        if not (wrong or findings or before.harms):
+            return status
+        harms = list_harms(world, before, [*wrong, *doomed], findings)
+        return replace(status, wrong_answers=wrong, doomed_writes=doomed, harms=harms)

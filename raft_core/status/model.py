@@ -9,6 +9,7 @@ from raft_core.machine import Command
 
 Verdict: TypeAlias = Literal["commits", "elects", "stuck", "unknown"]
 Obstacle: TypeAlias = Literal["down", "disks", "links", "logs"]
+HarmKind: TypeAlias = Literal["lost_write", "stale_read", "ran_twice", "false_failure", "unsafe"]
 
 
 @dataclass(slots=True, frozen=True)
@@ -103,8 +104,23 @@ class WrongAnswer:
 
 
 @dataclass(slots=True, frozen=True)
+class RunHarm:
+    """A harm that was first seen at a position: to a client's request or, if it is "unsafe", to a `property`."""
+
+    kind: HarmKind
+    position: int
+    time_us: int
+    client: str = ""
+    serial: int = 0
+    property: str = ""
+
+
+@dataclass(slots=True, frozen=True)
 class Status:
     """The verdicts on one position. `wrong_answers` covers the clients' recent requests.
+
+    `doomed_writes` were confirmed, and are missing on the latest leader, which has not yet replaced them. `harms` has all
+    that has gone wrong so far, the most important first.
 
     An imported log has no `availability` or `trouble`, because it does not show which servers are down or cut off.
     """
@@ -114,6 +130,8 @@ class Status:
     removed: list[str]
     trouble: Trouble | None
     wrong_answers: list[WrongAnswer]
+    doomed_writes: list[WrongAnswer] = field(default_factory=list)
+    harms: list[RunHarm] = field(default_factory=list)
 
 
 def names_of(servers: Iterable[ServerId]) -> list[str]:

@@ -48,6 +48,21 @@ class WriteJudge:
         index = find_effect(self.checks.committed_log, write)
         return self._find_loss(write, index, before) if index else None
 
+    def find_doom(self, write: Operation) -> WrongAnswer | None:
+        """Report a confirmed write that the latest leader lacks, if it should never have been elected."""
+        if not self.checks.leaders or write.outcome != "ok" or write.result is False:
+            return None
+        command, term = write.command, max(self.checks.leaders)
+        leader = self.world.server(self.checks.leaders[term]).node
+        if not any(each.property == "leader_completeness" and leader.id in each.servers for each in self.findings):
+            return None
+        index, nodes = find_effect(self.checks.committed_log, write), [each.node for each in self.world.members()]
+        holders = [node for node in nodes if index and self._has(node, command, index, None)]
+        if leader in holders or not any(node.log.term_at(index) < term for node in holders):
+            return None
+        names, replaced_on = [node.name for node in holders], [leader.name] if index <= leader.log.last_index else []
+        return WrongAnswer(command.client_id, command.serial_number, "gone", [index], [leader.name], names, replaced_on)
+
     def _find_second_run(self, write: Operation) -> WrongAnswer | None:
         command = write.command
         request = command.client_id, command.serial_number

@@ -94,7 +94,7 @@ def test_a_deleted_entry_is_traced_to_the_partition_and_not_to_the_commit_of_the
         (
             "isolate S3; client c1 put x 1; run 100ms; client c2 get x read=local to=S3",
             "old value",
-            ["isolate S3", "client c2 get x read=local to=S3"],
+            ["timeout S1", "isolate S3", "client c1 put x 1", "client c2 get x read=local to=S3"],
         ),
     ],
 )
@@ -204,7 +204,8 @@ def test_a_server_or_an_entry_offers_the_questions_that_fit_its_state(script, se
         (f"{BEHIND}; client c2 get x; run 50ms", "that value of x", "x = 1 was the last", ["client c1 put x 1"]),
         (
             f"{BEHIND}; crash S1; crash S2; wipe S2; restart S2; heal; timeout S3; run 1s",
-            *("was x = 1 lost", "S2 lost its disk", ["isolate S3", "crash S1", "crash S2", "wipe S2"]),
+            *("was x = 1 lost", "S2 lost its disk"),
+            ["timeout S1", "isolate S3", "client c1 put x 1", "crash S1", "crash S2", "wipe S2", "restart S2", "heal"],
         ),
     ],
 )

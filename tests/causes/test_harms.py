@@ -75,9 +75,11 @@ def test_the_write_that_is_lost_without_the_election_restriction():
     assert lines_of(ask(run)) == [
         "Why was x = 1 lost?",
         "S2 voted for S3, under the changed rule “Votes without comparing logs”.",
+        "S1 was timed out by hand.",
         "S3 was cut off from all other servers.",
+        "c1 asked to write x = 1.",
         "When S1 committed x = 1, that entry was on S1 and S2.",
-        "S1 crashed.",
+        "The network was healed.",
         "S3 was timed out by hand.",
         "S2 voted for S3.",
         "Raft would have refused to vote for S3 (§5.4.1). S3's log ends at index 1, S2's at index 2.",
@@ -181,7 +183,7 @@ def test_a_write_that_a_newer_leader_lacks_leads_to_the_decision_of_that_violati
 def test_a_write_that_is_lost_in_the_other_run_too_is_called_lost():
     run = run_of(SCRIPTS["votes_for_any_log"])
     answer = ask(run)
-    crash = next(each.position for each in answer.moments if each.directive == "crash S1")
+    crash = next(each.position for each in run.branch.recorded.values() if each.directive == "crash S1")
     says = finish(play_alternative(run, Subject(run.branch.last_position), answer, Counterfactual(crash))).says
     assert "x = 1 is lost although it was committed" in says
 
@@ -228,7 +230,7 @@ def test_the_violations_between_a_decision_and_its_harm_are_listed():
 
 
 def test_a_search_that_gives_up_says_that_it_cannot_tell(monkeypatch):
-    monkeypatch.setattr("raft_core.causes.decision.MIN_STEPS", -(10**6))
+    monkeypatch.setattr("raft_core.causes.reruns.MIN_STEPS", -(10**6))
     assert ask(run_of(CASES / "rule.raft")).says.startswith("The lab cannot tell.")
 
 
@@ -254,6 +256,7 @@ def test_a_run_that_is_repeated_without_any_change_is_the_same():
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("without_reruns_of_actions")
 @pytest.mark.parametrize("kind", sorted({path.parent.name for path in SCRIPTS.values()}))
 def test_every_demonstration_leads_to_its_changed_rule(kind):
     for name, path in SCRIPTS.items():
@@ -265,7 +268,31 @@ def test_every_demonstration_leads_to_its_changed_rule(kind):
                 assert VARIANTS[name].title in ask(run, position).says
 
 
+def test_a_second_rule_is_named_with_its_decision_if_the_harm_needs_both():
+    answer = ask(run_of(CASES / "two-changed-rules.raft"))
+    assert all(VARIANTS[name].title in answer.says for name in ("forgets_vote", "counts_votes_twice"))
+    assert {"S2 voted for S1 in term 1.", "S2 crashed.", "S2 voted for S3 in term 1."} <= set(lines_of(answer))
+    assert sum(bool(moment.instead) for moment in answer.moments) == 2
+
+
+@pytest.mark.parametrize(
+    ("variant", "named", "left_out"),
+    [
+        ("lease_from_answer", "AppendEntriesReply from S3 to S1 was delayed by 5s.", "crashed"),
+        ("leaves_own_vote_free", "S1 and S2 both lead term 1.", "disk"),
+        ("compares_log_length_only", "c3 asked to write y = 1.", "crashed"),
+        ("keeps_truncated_configuration", "The leader was asked to remove S4.", "crashed"),
+        ("truncates_always", "A heartbeat from S1 to S2 was delayed by 2s.", "S2 and S3 let"),
+    ],
+)
+def test_the_steps_have_what_was_needed_and_not_what_made_no_difference(variant, named, left_out):
+    lines = lines_of(ask(run_of(SCRIPTS[variant])))
+    assert named in lines
+    assert left_out not in " ".join(lines)
+
+
 @pytest.mark.slow
+@pytest.mark.usefixtures("without_reruns_of_actions")
 def test_the_first_violation_of_an_untidy_run_leads_to_its_decision():
     sessions = (play(broken_script(seed)) for seed in count())
     broken = (Run.judge(each, each.main) for each in sessions if each.checks(each.main).findings)

@@ -15,7 +15,8 @@ from tests.causes.sentences import check_alternative, check_sentence
 
 RUNS_PER_CASE = 25
 MAX_WORDS = 80
-MAX_MOMENTS_OF_HARM = 10
+MAX_EVENTS_OF_HARM = 7
+"""The limit on the moments of a harm besides its actions, all of which are listed if the harm needs them."""
 WHAT_IFS = 3
 OWN_EFFECTS = {
     "questions.lost": ("cut S3-S4", "crash S4"),
@@ -75,7 +76,7 @@ def check_run(seed, write_script=random_script):
             assert positions[-1] <= position
             assert set(kinds) - {"event"}
             if isinstance(answer.about, Harm):
-                assert len(kinds) <= MAX_MOMENTS_OF_HARM
+                assert len(kinds) - kinds.count("action") <= MAX_EVENTS_OF_HARM
             else:
                 assert len(kinds) <= MAX_MOMENTS or "event" not in kinds[:-1]
                 assert len(kinds) > MAX_MOMENTS or sum(len(one.says.split()) for one in answer.moments) <= MAX_WORDS
@@ -114,6 +115,7 @@ def test_answers_are_true_under_changed_rules(first):
 
 
 @pytest.mark.slow
+@pytest.mark.usefixtures("without_reruns_of_actions")
 @pytest.mark.parametrize(
     ("write_script", "seed"),
     [

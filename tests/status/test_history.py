@@ -21,7 +21,9 @@ def test_no_step_that_changes_a_verdict_is_skipped(seed, options):
     for position in range(session.main.last_position + 1):
         fresh = StatusHistory(session.timeline.world(session.main, position), session.checks(session.main)).latest
         kept = broadcast.active.status.at(position)
-        assert replace(kept, trouble=None, wrong_answers=[]) == replace(fresh, trouble=None), position
+        # These depend on the earlier steps, which a new history does not have.
+        kept = replace(kept, trouble=None, wrong_answers=[], doomed_writes=[], harms=[])
+        assert kept == replace(fresh, trouble=None), position
 
 
 @pytest.mark.parametrize(("seed", "options"), RUNS[-4:])

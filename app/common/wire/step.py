@@ -38,7 +38,7 @@ from app.common.wire.state import (
     WaitingReply,
 )
 from raft_core.event import Event as EngineEvent
-from raft_core.status.model import Availability, Leadership, Trouble, WrongAnswer
+from raft_core.status.model import Availability, Leadership, RunHarm, Trouble, WrongAnswer
 
 
 class Cause(Document):
@@ -162,6 +162,8 @@ class StatusChange(Document):
     removed: list[ServerName] = OPTIONAL
     trouble: Trouble | None = OPTIONAL
     wrong_answers: list[WrongAnswer] = OPTIONAL
+    doomed_writes: list[WrongAnswer] = OPTIONAL
+    harms: list[RunHarm] = OPTIONAL
 
 
 class Rest(Document):

@@ -38,7 +38,7 @@ async def name_deciders(room: Room, branch: Branch, subject: Subject) -> list[st
     if room.guide is None or not room.guide.scenario.is_round:
         return []
     answers = await room.answers.get((branch.id, subject), find_answers(run_of(room, branch), subject))
-    decisions = (moment for answer in answers for moment in answer.moments if moment.instead)
+    decisions = (moment for answer in answers for moment in answer.moments[::-1] if moment.instead)
     return next(([server_name(server) for server in moment.servers] for moment in decisions), [])
 
 

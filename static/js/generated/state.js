@@ -591,6 +591,8 @@
  * @property {string[]} [removed]
  * @property {Trouble|null} [trouble]
  * @property {WrongAnswer[]} [wrong_answers]
+ * @property {WrongAnswer[]} [doomed_writes]
+ * @property {RunHarm[]} [harms]
  */
 
 /**
@@ -703,7 +705,21 @@
  */
 
 /**
+ * A harm that was first seen at a position: to a client's request or, if it is "unsafe", to a `property`.
+ * @typedef {object} RunHarm
+ * @property {"lost_write"|"stale_read"|"ran_twice"|"false_failure"|"unsafe"} kind
+ * @property {number} position
+ * @property {number} time_us
+ * @property {string} client
+ * @property {number} serial
+ * @property {string} property
+ */
+
+/**
  * The verdicts on one position. `wrong_answers` covers the clients' recent requests.
+ *
+ * `doomed_writes` were confirmed, and are missing on a later leader, which has not yet replaced them. `harms` has all
+ * that has gone wrong so far, the most important first.
  *
  * An imported log has no `availability` or `trouble`, because it does not show which servers are down or cut off.
  * @typedef {object} Status
@@ -712,6 +728,8 @@
  * @property {string[]} removed
  * @property {Trouble|null} trouble
  * @property {WrongAnswer[]} wrong_answers
+ * @property {WrongAnswer[]} doomed_writes
+ * @property {RunHarm[]} harms
  */
 
 export {};

@@ -132,9 +132,8 @@ def offline_page(session: EmbeddedSession, origin: PageOrigin, files: Sequence[S
     script = offline_script(data_folder("static") / "js", session.words, has_lesson=session.has_lesson)
     modules = _packed([INDENTATION.sub("", script).encode()])
     recording = _packed(recording_lines(session, origin, files))
-    return standalone_page(
-        "offline/run.html", session.words, recording, title=session.title, modules=modules, recording=recording
-    )
+    values = {"title": session.title, "has_lesson": session.has_lesson, "modules": modules, "recording": recording}
+    return standalone_page("offline/run.html", session.words, recording, **values)
 
 
 def standalone_page(template: str, words: Words, content: str, **values: object) -> str:

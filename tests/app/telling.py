@@ -26,14 +26,15 @@ def broadcast_of(script):
     return session, broadcast
 
 
-def told(broadcasts, **view):
-    """Return the texts after each step of each run. `view` has fields of the view model."""
+def told(broadcasts, views=None, **view):
+    """Return the texts after each step of each run. `view` has fields of the view model, and `views` those of each."""
     runs = [
         {
             "keyframe": json.loads(broadcast.keyframe(broadcast.active.branch, 0)),
             "steps": [step for frame in broadcast.active.frames for step in json.loads(frame.text)["steps"]],
+            "view": views and views[number],
         }
-        for broadcast in broadcasts
+        for number, broadcast in enumerate(broadcasts)
     ]
     return told_of_frames(runs, **view)
 

@@ -18,7 +18,8 @@ const VIOLATION = { property: "election_safety", position: 3, servers: ["S1", "S
  */
 function cluster(verdict, changes) {
   const availability = { verdict, informed: "S5", group: IDS, has_quorum: verdict === "commits" };
-  const status = /** @type {any} */ ({ availability, leaders: {}, removed: [], trouble: null });
+  const harms = changes ? [{ kind: "unsafe", ...VIOLATION }] : [];
+  const status = /** @type {any} */ ({ availability, leaders: {}, removed: [], trouble: null, harms });
   return { ...structuredClone(/** @type {State} */ (electionStory().states.at(-1))), status, ...changes };
 }
 

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from app.common.languages import ENGLISH, Words
+from app.learning.explain.ideas import IDEAS
 from app.learning.explain.rulebook import source_words, variant_document
 from raft_core.explore.challenge import RuleChallenge, derive_challenge
 from raft_core.explore.demonstration import list_scripts, run_demonstration
@@ -224,7 +225,7 @@ def demonstration_document(script: Path, words: Words = ENGLISH) -> dict[str, An
         "says": shown.harm and words(shown.harm),
         "property": shown.finding.property if shown.finding else shown.harm and "liveness",
         "culprits": shown.culprits,
-        "challenge": challenge_document(derive_challenge(script)),
+        "challenge": challenge_document(derive_challenge(script)) | {"idea": words(IDEAS[script.stem]())},
     }
 
 

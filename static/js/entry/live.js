@@ -24,7 +24,7 @@ import { at } from "../page/base.js";
 import { listenToLanguage } from "../page/language.js";
 import { offerLanguage } from "../room/reopening.js";
 import { setRulesLoader } from "../raft/rulebook.js";
-import { copyLink, copyScript, embed, open, openLog } from "../room/sharing.js";
+import { copyLink, copyScript, embed, open, openChallenge, openLog } from "../room/sharing.js";
 import { fetchTrials } from "../room/election_trials.js";
 import { setTrialsLoader } from "../views/pictures/election_times.js";
 import { Socket } from "../room/socket.js";
@@ -144,6 +144,7 @@ const roomOf = (seat, attending) => (lab, listeners) => {
       pickFile,
       open,
       openLog,
+      openChallenge,
       saveWork: attending?.saveWork ?? (async (lab) => await (await loadWorkDialogs()).saveFromLab(lab, seat)),
       openWork: async (file, failed) => await (await loadWorkDialogs()).showWorkFile(file, failed),
       playHarm: async (lab, variant) => await (await import("../practice/show_me.js")).showHarm(lab, variant),

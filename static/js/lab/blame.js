@@ -8,7 +8,8 @@ import { stepOf } from "../raft/outcomes.js";
 import { isUnsafe } from "../raft/properties.js";
 import { statusOf } from "../raft/status.js";
 import { decisionOf, subjectAt } from "../state/answers.js";
-import { isFreePlay, isInventing } from "../state/view_model.js";
+import { hasHarm, keepsHarm, verdictOf } from "../state/verdict.js";
+import { isInventing } from "../state/view_model.js";
 import { isStepFigure, shownViolations } from "../views/figure/contents.js";
 import { currentHarm, harmedServers } from "../views/harm.js";
 
@@ -18,11 +19,14 @@ import { currentHarm, harmedServers } from "../views/harm.js";
  * @param {ViewModel} vm
  */
 function findSubject(vm) {
+  if (keepsHarm(vm)) {
+    const verdict = vm.violations.length > 0 && verdictOf(vm);
+    return verdict ? subjectAt(verdict.position) : null;
+  }
   const unsafe = vm.violations.findLast(isUnsafe);
   const violation = unsafe ?? vm.violations.at(-1);
   const isInFigure = isStepFigure(vm) && shownViolations(vm).some(isUnsafe);
-  // A broken property that no client has noticed is marked until the learner's next move.
-  const isNew = unsafe && (isInventing(vm) || (isFreePlay(vm) && unsafe.position >= (vm.movedAt ?? 0)));
+  const isNew = unsafe && isInventing(vm);
   if (!violation || !(isInFigure || isNew || Object.keys(harmedServers(vm)).length > 0)) return null;
   const outcome = currentHarm(vm)?.outcome;
   const step = outcome && stepOf(outcome, vm.steps);
@@ -35,7 +39,7 @@ function findSubject(vm) {
  */
 function blamesWithoutHarm({ answer, edge, stateAt }) {
   const end = decisionOf(answer ?? null) && stateAt?.(edge.position);
-  return Boolean(end && !end.violations.some(isUnsafe) && statusOf(end).wrong_answers.length === 0);
+  return Boolean(end && statusOf(end).harms.length === 0);
 }
 
 /**
@@ -60,6 +64,7 @@ export function createBlameFinder(lab) {
   return {
     update(vm) {
       document.body.toggleAttribute("data-no-harm", blamesWithoutHarm(vm));
+      document.body.toggleAttribute("data-only-warning", keepsHarm(vm) && vm.violations.length > 0 && !hasHarm(vm));
       if (vm.otherRun || vm.position > vm.edge.position) return;
       const subject = findSubject(vm);
       // A lesson withholds the answer until its question is answered.

@@ -1,4 +1,4 @@
-// Loads the challenge of the rule that was changed last, and asks the room whether its goal is reached.
+// Loads the challenge for which the cluster was set up, and asks the room whether its goal is reached.
 
 /** @import { Challenge } from "../raft/challenges.js" */
 /** @import { Lab } from "../room/lab.js" */
@@ -6,6 +6,7 @@
 /** @import { View, ViewModel } from "../types/view.js" */
 
 import { readFromTab, saveInTab } from "../page/tab_storage.js";
+import { isSetUp } from "../raft/challenges.js";
 import { isUnsafe } from "../raft/properties.js";
 import { rulebook } from "../raft/rulebook.js";
 import { statusOf } from "../raft/status.js";
@@ -38,8 +39,12 @@ function gradeWait({ clients, settings }, time_us) {
  * @param {State} state
  */
 function describeOccasion({ variant, goal }, vm, state) {
-  const { wrong_answers } = statusOf(state);
-  const signs = [wrong_answers.length, state.violations.filter(isUnsafe).length, gradeWait(state, vm.time_us)];
+  const { harms } = statusOf(state);
+  const signs = [
+    harms.map(({ position }) => position).join(),
+    state.violations.filter(isUnsafe).length,
+    gradeWait(state, vm.time_us),
+  ];
   const isSilent = SILENT_GOALS.includes(goal);
   if (!isSilent && !signs.some(Boolean)) return "";
   const progress = isSilent || signs[1] ? Math.floor(vm.time_us / state.settings.heartbeat) : 0;
@@ -57,12 +62,15 @@ export function createChallengeJudge(getLab) {
   let asked = "";
   let request = 0;
 
-  /** @param {string} variant */
-  async function load(variant) {
+  /**
+   * @param {string} variant
+   * @param {State} start
+   */
+  async function load(variant, start) {
     // The choices of Invent Raft have no demonstration, and so no challenge.
     const isListed = (await rulebook().catch(() => null))?.variants[variant];
     const challenge = isListed && (await fetchDemonstration(variant).catch(() => null))?.challenge;
-    if (variant !== wanted || !challenge) return;
+    if (variant !== wanted || !challenge || !isSetUp(challenge, start)) return;
     loaded = { ...challenge, variant, success: null };
     getLab().changed();
     if (readFromTab("opens challenge")) getLab().send({ type: "side", side: "rules" });
@@ -86,11 +94,12 @@ export function createChallengeJudge(getLab) {
 
   return {
     update(vm) {
-      const [lab, { state }] = [getLab(), vm];
-      const variant = (isFreePlay(vm) && !vm.inAssignment && !vm.played && state?.settings.variant.at(-1)) || "";
+      const [lab, { state, origin }] = [getLab(), vm];
+      const [first = ""] = isFreePlay(vm) && !vm.inAssignment && !vm.played ? origin?.settings.variant ?? [] : [];
+      const variant = state?.settings.variant.includes(first) ? first : "";
       if (variant !== wanted) {
         [wanted, loaded] = [variant, null];
-        if (variant) void load(variant);
+        if (variant && origin) void load(variant, origin);
       }
       loaded &&= withVerdict(loaded, vm);
       if (loaded !== (lab.uiState.challenge ?? null)) {

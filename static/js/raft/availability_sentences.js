@@ -99,6 +99,11 @@ function describeFacts(state, { informed: id, group, has_quorum, rivals }) {
   if (transfer) {
     return t("{id} leads, but it takes no writes while it hands over to {to}.", { id, to: transfer.target });
   }
+  const { term } = state.servers[id];
+  const later = group.filter((one) => state.servers[one].term > term);
+  if (later.length > 0) {
+    return t("{id} still leads term {term}, but a later term has begun on {ids}.", { id, term, ids: list(later) });
+  }
   const sentence = t("{id} leads. It reaches {share}, and needs {needed}.", values);
   return rivals.length > 0 ? `${sentence} ${t("{ids} may depose it.", { ids: list(rivals) })}` : sentence;
 }

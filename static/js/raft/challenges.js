@@ -1,4 +1,4 @@
-// The challenge of a changed rule in words: its goal, the kinds of fault that it takes, and its moves.
+// The challenge of a changed rule in words: its goal and its moves.
 
 /** @import { State } from "../generated/state.js" */
 
@@ -11,17 +11,14 @@ import { describeMove } from "./move_sentences.js";
  * @typedef {object} Challenge
  * @property {string} variant
  * @property {string} goal a kind of harm, or "no_harm"
+ * @property {string} idea the first hint
  * @property {string} set_up the script of the cluster for which the moves are known
  * @property {string[]} moves lines of script
  * @property {number} servers the size of that cluster
  * @property {Record<string, unknown>} settings its settings, as in a state
- * @property {Record<string, string>} needs those settings without which the moves fail, in the syntax of scripts
  * @property {import("../generated/frames.js").GoalVerdict|null} success the verdict on the run, once a rule has done
  *   harm
  */
-
-/** Most demonstrations have this many servers, and their faults work in a larger cluster too. */
-const USUAL_SIZE = 3;
 
 /**
  * The goal for each kind of harm, and that harm once it is done.
@@ -38,50 +35,13 @@ const HARMS = {
 };
 
 /** @param {string} harm */
-export const nameGoal = (harm) => HARMS[harm]?.[0] ?? t("Make a server decide otherwise than in Raft");
+export const nameGoal = (harm) => HARMS[harm]?.[0] ?? t("Make a server decide differently from Raft");
 
 /**
  * Return a kind of harm in words, or undefined for "no_harm".
  * @param {string|null} harm
  */
 export const nameHarm = (harm) => HARMS[harm ?? ""]?.[1];
-
-/**
- * The name of each kind of move, and of several if their number matters.
- * @type {[RegExp, string, string?][]}
- */
-const FAULTS = [
-  [/^(isolate|partition)/, t("a partition")],
-  [/^cut \w+-/, t("a cut link")],
-  [/^cut \w+>/, t("a link that works only one way")],
-  [/^crash/, t("a crash"), t("several crashes")],
-  [/^restart/, t("a restart")],
-  [/^drop/, t("a lost message")],
-  [/^delay/, t("a late message")],
-  [/^duplicate/, t("a duplicated message")],
-  [/^disk/, t("a slow disk")],
-  [/^clock/, t("a clock that runs at another speed")],
-  [/^snapshot/, t("a snapshot")],
-  [/^(add|remove|reconfigure)/, t("a change of the members")],
-  [/^transfer/, t("a transfer of the leadership")],
-  [/^timeout/, t("an election"), t("several elections")],
-  [/^client \w+ put/, t("a write"), t("several writes")],
-  [/^client \w+ append/, t("a request that appends to a value")],
-  [/^client \w+ get \w+ read=(?!lease)/, t("a read")],
-  [/^client \w+ get \w+ read=lease/, t("a read under the lease")],
-];
-
-/**
- * Say which kinds of fault and request the moves have, in the order in which they first appear.
- * @param {Challenge} challenge
- */
-export function describeFaults({ moves, goal }) {
-  const found = moves.flatMap((move) => FAULTS.filter(([pattern]) => pattern.test(move)));
-  const kinds = [...new Set(found)].map((kind) =>
-    (found.indexOf(kind) < found.lastIndexOf(kind) && kind[2]) || kind[1]
-  );
-  return t("One way takes {kinds}.", { kinds: list(goal === "no_answer" ? [...kinds, t("a long wait")] : kinds) });
-}
 
 /** @param {string} text a duration in the syntax of scripts */
 const duration = (text) => formatDuration(parseFloat(text) * (text.endsWith("ms") ? 1e3 : 1e6));
@@ -140,19 +100,6 @@ export function describeStart({ set_up }) {
   return id ? t("{id} leads at the start.", { id }) : "";
 }
 
-/** @type {Record<string, string>} */
-const SETTINGS = {
-  "noop=off": t("leaders that begin their term without a no-op"),
-  "pre_vote=on": t("PreVote on"),
-  "leader_stickiness=on": t("leader stickiness"),
-  "parallel_disk=off": t("a leader that writes before it sends"),
-  "parallel_vote=on": t("a candidate that asks while it writes its vote"),
-  "max_inflight=1": t("only one AppendEntries in flight"),
-  "max_append_entries=1": t("only one entry in each AppendEntries"),
-  election_timeout: t("longer election timeouts"),
-  snapshot_chunk: t("snapshots that are sent in several parts"),
-};
-
 /**
  * @param {Challenge} challenge
  * @param {State} state
@@ -169,16 +116,3 @@ const hasSetting = ({ settings }, state, key) =>
 export const isSetUp = (challenge, start) =>
   Object.keys(start.servers).length === challenge.servers &&
   Object.keys(challenge.settings).every((key) => hasSetting(challenge, start, key));
-
-/**
- * List what the known way to the goal needs, and a cluster lacks.
- * @param {Challenge} challenge
- * @param {State} state
- */
-export function listMissing(challenge, state) {
-  const size = Object.keys(state.servers).length;
-  const fits = size === challenge.servers || (challenge.servers === USUAL_SIZE && size > USUAL_SIZE);
-  const settings = Object.entries(challenge.needs).filter(([key]) => !hasSetting(challenge, state, key))
-    .map(([key, value]) => SETTINGS[`${key}=${value}`] ?? SETTINGS[key] ?? `${key}=${value}`);
-  return fits ? settings : [t("{n:server|servers}", { n: challenge.servers }), ...settings];
-}

@@ -175,6 +175,19 @@ export function harmsIn(state) {
 }
 
 /**
+ * Return the harm that a request suffers in a state, or null. That includes a write that a later leader lacks.
+ * @param {State} state
+ * @param {{client: string, serial: number}} request
+ */
+export function harmTo(state, { client, serial }) {
+  const isAbout = (/** @type {Outcome} */ one) => one.client === client && one.operation.serial === serial;
+  const wrong = statusOf(state).doomed_writes.find((one) => one.client === client && one.serial === serial);
+  const write = wrong && outcomesOf(state, Infinity).find(isAbout);
+  if (write) return lostWrite({ ...write, kind: "gone", wrong }, state);
+  return harmsIn(state).find(({ outcome }) => isAbout(outcome)) ?? null;
+}
+
+/**
  * Return the wordings of a stale answer. They name a local read, so that the server's lease does not get the blame.
  * @param {string|null|undefined} read
  */

@@ -26,7 +26,7 @@ const PROPERTY_TEXTS = {
   monotonic_term: [t("Terms only grow"), t("Terms never fall, on disk or along a log")],
   monotonic_match: [t("Match only grows"), t("matchIndex never falls, and stays below nextIndex")],
   apply_order: [t("Apply order"), t("Entries are applied in order, none left out")],
-  exactly_once: [t("Exactly once"), t("A retried command takes effect once")],
+  exactly_once: [t("Exactly-once execution"), t("A retried command takes effect once")],
   configuration: [
     t("Members and majorities"),
     t("A leader has the votes of a majority, and the voters change one step at a time"),

@@ -3,7 +3,15 @@
 /** @import { Operation, State, Status } from "../generated/state.js" */
 
 /** @type {Status} */
-const UNKNOWN = { availability: null, leaders: {}, removed: [], trouble: null, wrong_answers: [] };
+const UNKNOWN = {
+  availability: null,
+  leaders: {},
+  removed: [],
+  trouble: null,
+  wrong_answers: [],
+  doomed_writes: [],
+  harms: [],
+};
 
 /**
  * Return a state's status. One server's view of the cluster has none.

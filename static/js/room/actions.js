@@ -36,6 +36,7 @@ import {
   changeProjector,
   changeTheme,
   describeCluster,
+  dismissHarm,
   download,
   openSide,
   select,
@@ -146,6 +147,7 @@ export function createSend(lab) {
     undo: () => undo(lab),
     tab: ({ tab }) => openTab(lab, tab),
     view: ({ view }) => showView(lab, view),
+    dismiss_harm: () => dismissHarm(lab),
     viewpoint: ({ server }) => showViewpoint(lab, server),
     compare: ({ branch }) => compare(lab, branch),
     explain: ({ type: _, ...subject }) => explain(lab, { ...subjectAt(subject.position), ...subject }),
@@ -200,6 +202,7 @@ export function createSend(lab) {
     side: ({ side }) => (uiState.recorded ? notifyUnavailable(lab) : openSide(lab, side)),
     find_break: ({ variant, seed }) => findBreak(lab, variant, seed),
     cancel_search: () => sendOrNotify(lab, { type: "cancel_search" }),
+    start_challenge: ({ variant }) => void lab.source.pageActions?.openChallenge(lab, variant),
     watch_harm: ({ variant }) => watchHarm(lab, variant),
     play_branch: ({ branch, position }) => {
       goTo(lab, branch, position);

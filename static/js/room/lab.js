@@ -41,6 +41,7 @@
  *   implementation
  * @property {(lab: Lab) => Promise<void>} saveWork
  * @property {(file: {name: string, traces: string[]}, failed: (says: string) => void) => Promise<void>} openWork
+ * @property {(lab: Lab, variant: string) => Promise<void>} openChallenge
  * @property {(lab: Lab, variant: string) => Promise<void>} playHarm
  * @property {() => void} beginAnew restart the lesson
  */

@@ -3,8 +3,9 @@
 /** @import { Lab } from "./lab.js" */
 
 import { at } from "../page/base.js";
+import { saveInTab } from "../page/tab_storage.js";
 import { copy } from "../input/clipboard.js";
-import { enter, NoRoom, openRoom } from "./session.js";
+import { enter, fetchDemonstration, NoRoom, openRoom } from "./session.js";
 import { fragmentOf, MAX_LINK_LENGTH } from "./share.js";
 import { t } from "../words/translate.js";
 import { count } from "../words/numbers.js";
@@ -92,4 +93,17 @@ export async function open(wanted, failed) {
     if (!(error instanceof NoRoom)) throw error;
     failed(error.message);
   }
+}
+
+/**
+ * Open the cluster in which a variant's challenge can be won, and remember the run that the learner came from.
+ * @param {Lab} lab
+ * @param {string} variant
+ */
+export async function openChallenge(lab, variant) {
+  const script = (await fetchDemonstration(variant).catch(() => null))?.challenge.set_up;
+  if (!script) return lab.notify({ says: t("You are offline. This needs a connection.") });
+  if (!lab.uiState.challenge) saveInTab("before challenge", location.href);
+  saveInTab("opens challenge", true);
+  await open({ script }, (says) => lab.notify({ says }));
 }

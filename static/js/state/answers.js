@@ -34,7 +34,10 @@ export function chosenAnswer(
  * Return the moment of an answer at which a changed rule decided, if it has one.
  * @param {import("../generated/frames.js").CauseAnswer|null} answer
  */
-export const decisionOf = (answer) => answer?.moments.find(({ instead }) => instead);
+export function decisionOf(answer) {
+  const decisions = answer?.moments.filter(({ instead }) => instead) ?? [];
+  return decisions.find(({ position }) => position === answer?.decided?.position) ?? decisions[0];
+}
 
 /**
  * Return the subject of a step, or of a server there.

@@ -34,6 +34,7 @@ import { speedAfter } from "./pacing.js";
  * @property {ReadonlySet<string>} acted
  * @property {number} actedAt
  * @property {number} [movedAt]
+ * @property {{position: number, time_us: number}} [dismissed] the step at which the user last dismissed a harm
  * @property {string|null} [undoable]
  * @property {boolean} [acting]
  * @property {string|null} [viewpoint]
@@ -234,6 +235,15 @@ function askedQuestions({ questions, unasked }) {
 }
 
 /**
+ * Return where the user has dismissed a harm, or 0 on a branch that does not have that step.
+ * @param {Store} store
+ * @param {string} branch
+ * @param {UiState} uiState
+ */
+const dismissedAt = (store, branch, { dismissed }) =>
+  dismissed && store.stepAt(branch, dismissed.position)?.time_us === dismissed.time_us ? dismissed.position : 0;
+
+/**
  * @param {Store} store
  * @param {Playhead} playhead
  * @param {UiState} uiState
@@ -295,6 +305,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     showing: playhead.showing,
     actedAt: uiState.actedAt,
     movedAt: uiState.movedAt,
+    dismissedAt: dismissedAt(store, branch, uiState),
     undoable: uiState.undoable,
     acting: uiState.acting,
     // A rewind can go back to before the server was added.

@@ -177,6 +177,7 @@
  * @property {boolean} [rests] playback will stop automatically at a point set by the lesson
  * @property {ReadonlySet<string>} [acted] the completed lesson actions, as "step/number"
  * @property {string|null} [showing] the lesson action that is being replayed
+ * @property {number} [dismissedAt] the position up to which the user has dismissed the harm of this branch
  * @property {number} [movedAt] the position of the last intervention that was made by hand on this page
  * @property {string|null} [undoable] the script of that intervention, while the stage offers to undo it
  * @property {boolean} [acting] only some lines of a gesture have been carried out so far
@@ -301,7 +302,7 @@
  *   {type: "read", step: string, turned: boolean} | {type: "tab", tab: Tab} |
  *   {type: "view", view: "ring"|"spacetime"|"other"} |
  *   {type: "hold", isExact: boolean, time_us?: number} | {type: "release", stays?: boolean} | {type: "inspect"} |
- *   {type: "viewpoint", server: string|null} | {type: "compare", branch: string|"previous"|null} |
+ *   {type: "dismiss_harm"} | {type: "viewpoint", server: string|null} | {type: "compare", branch: string|"previous"|null} |
  *   {type: "diagnose", branch: string, position: number} | {type: "draw_attempt", attempt: number} |
  *   {type: "show_diagnosis", on: boolean} |
  *   ({type: "explain", position: number} & Partial<WhySubject>) |
@@ -323,7 +324,7 @@
  *   {type: "play_other_run", plays: boolean} |
  *   {type: "cancel_search"} | {type: "show_moment", branch: string, position: number} |
  *   {type: "watch_again", from: number, to: number} |
- *   {type: "watch_harm", variant: string} | {type: "play_branch", branch: string, position: number} |
+ *   {type: "watch_harm"|"start_challenge", variant: string} | {type: "play_branch", branch: string, position: number} |
  *   {type: "show_break", branch: string, position: number}
  * )} Action
  */

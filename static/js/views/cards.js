@@ -14,6 +14,7 @@ const COSTS = {
   "#headline > *, .cbuttons, .request": 0.5,
   // A server's menu opens together with the answer about that server.
   "#inspector .tabp:not([hidden]):has(.why-t)": 0.02,
+  ".rule-list": 0.02,
   "#stage g:has(> [data-link])": 0.004,
   "#top, #time, #stage [data-keep-clear], #logs [role=grid]": 0.001,
 };

@@ -1,39 +1,30 @@
-// The harm that the headline, the stage and the logs point at. It stays until the learner goes on.
+// The harm that the headline, the stage and the logs point at. It stays until it is dismissed or its step ends.
 
 /** @import { Outcome } from "../raft/outcomes.js" */
 /** @import { ViewModel } from "../types/view.js" */
 
 import { spaced } from "../raft/commands.js";
 import { committedIn } from "../raft/committed.js";
-import { harmsIn, missedWrite } from "../raft/harm.js";
+import { harmsIn, harmTo, missedWrite } from "../raft/harm.js";
 import { isLedByHand } from "../raft/move_sentences.js";
 import { isHarmed, outcomesOf } from "../raft/outcomes.js";
-import { isFreePlay, isInventing } from "../state/view_model.js";
+import { statusOf } from "../raft/status.js";
+import { keepsHarm, verdictOf } from "../state/verdict.js";
+import { isInventing } from "../state/view_model.js";
 import { t } from "../words/translate.js";
 import { earlierStepsEnd, isStepFigure, namedOutcomes, shownViolations, withoutEarlier } from "./figure/contents.js";
 import { entryAt, shortText } from "./logs/model.js";
 import { stepStart } from "./stage/client_model.js";
 
 /**
- * Return the position of the latest fault or repair, or 0.
- * @param {ViewModel} vm
- */
-const lastChange = ({ steps, position }) =>
-  steps.findLast((step) => step.position <= position && step.cause.directive?.startsWith("client ") === false)
-    ?.position ?? 0;
-
-/**
- * Return the state from which the learner last went on: by starting a lesson step's actions, or by a move of their own.
+ * Return the state from which a lesson's learner last went on: by starting a step's actions, or by a move of their own.
  * @param {ViewModel} vm
  */
 function acknowledgedState(vm) {
   // All steps of a round are about the same harm.
   if (isInventing(vm)) return null;
   if (vm.lesson || isStepFigure(vm)) return stepStart(vm);
-  const byHand = vm.movedAt && vm.movedAt <= vm.position ? vm.movedAt : 0;
-  // A stale local read breaks no property, so it also gives way to the changes of a script, or of another tab.
-  const movedAt = isFreePlay(vm) && vm.violations.length === 0 ? Math.max(byHand, lastChange(vm)) : byHand;
-  return movedAt ? vm.stateAt?.(movedAt - 1) : null;
+  return vm.movedAt && vm.movedAt <= vm.position ? vm.stateAt?.(vm.movedAt - 1) : null;
 }
 
 /**
@@ -41,6 +32,10 @@ function acknowledgedState(vm) {
  * @param {ViewModel} vm
  */
 export function currentHarm(vm) {
+  if (keepsHarm(vm)) {
+    const verdict = verdictOf(vm);
+    return vm.state && verdict?.client ? harmTo(vm.state, verdict) : null;
+  }
   const harms = vm.state && !vm.awaitsAnswer ? harmsIn(vm.state) : [];
   if (harms.length === 0) return null;
   const earlier = acknowledgedState(vm);
@@ -62,8 +57,8 @@ function withoutEarlierHarm(vm, outcomes) {
 }
 
 /**
- * Return the outcomes for the client's list. A figure has those of its step and of its harm. A write that the logs show
- * as lost is marked, even before another entry has replaced it.
+ * Return the outcomes for the client's list. A figure has those of its step and of its harm. A write that a later
+ * leader lacks is marked, even before another entry has replaced it.
  * @param {ViewModel} vm
  * @param {Outcome[]} outcomes the newest first
  * @returns {Outcome[]}
@@ -75,9 +70,12 @@ export function shownOutcomes(vm, outcomes) {
     harmed,
     harmed && missedWrite(harmed, outcomes),
   ];
-  const lacking = incompleteLeaders(vm);
+  const doomed = vm.state && (keepsHarm(vm) || incompleteLeaders(vm).length > 0)
+    ? statusOf(vm.state).doomed_writes
+    : [];
   return outcomes.flatMap((outcome) => {
-    const id = outcome.kind === "ok" && lacking.find(({ index }) => index === outcome.index)?.id;
+    const id = doomed.find(({ client, serial }) => client === outcome.client && serial === outcome.operation.serial)
+      ?.servers[0];
     return id ? { ...outcome, lackingLeader: id } : kept.includes(outcome) ? outcome : [];
   });
 }
@@ -87,10 +85,11 @@ export function shownOutcomes(vm, outcomes) {
  * each lacks.
  * @param {ViewModel} vm
  */
-function incompleteLeaders(vm) {
+export function incompleteLeaders(vm) {
   const { state, awaitsAnswer } = vm;
   // After a harm, later leaders lack the lost entry through no fault of their own.
   if (!state || awaitsAnswer || harmsIn(state).length > 0) return [];
+  if (keepsHarm(vm) && verdictOf(vm)?.property !== "leader_completeness") return [];
   const committed = committedIn(state);
   return shownViolations(vm).flatMap(({ property, said, servers: [id] }) => {
     const server = state.servers[id];

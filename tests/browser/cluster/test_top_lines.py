@@ -34,11 +34,8 @@ def test_a_stale_read_does_not_hide_the_question_about_a_stuck_cluster(page, ser
     script = "isolate S5; client c1 put x 1; run 100ms; crash S1; crash S2; run 1s; client c2 get x to=S5 read=local"
     lab = Lab(page).enter(server.url, LED + script)
     expect(lab.headline).to_contain_text("A client read")
-    # The one link is about the harm, and its answer offers the other question.
-    links = page.locator("#headline").get_by_role("button")
-    expect(links).to_have_text(["Why?"])
-    links.click()
-    lab.inspector.get_by_role("button", name="Why no progress?").click()
+    expect(page.locator("#headline").get_by_role("button", name="Why?")).to_be_visible()
+    lab.situation.get_by_role("button", name="Why no progress?").click()
     expect(page.get_by_role("region", name="Diagnosis")).to_contain_text("Restart S1.")
 
 

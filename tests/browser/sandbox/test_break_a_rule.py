@@ -49,13 +49,15 @@ def test_rules_unfold_to_their_variants_and_are_searchable(rules: Locator) -> No
 
 
 def test_a_changed_rule_has_a_goal_whose_hints_lead_to_the_run_with_raft(lab: Lab, rules: Locator) -> None:
-    way(rules, "Commits an entry as soon as the leader has it", "commits_alone").get_by_text("Change it").click()
+    title, own_room = "Commits an entry as soon as the leader has it", lab.page.url
+    expect(way(rules, title, "commits_alone")).to_contain_text("Start with this one")
+    rules.get_by_role("article", name=title).get_by_role("button", name="Start the challenge").click()
     expect(rules.get_by_role("heading", name="Goal: Lose a confirmed write")).to_be_in_viewport()
     expect(lab.suggestion).to_contain_text("Goal: Lose a confirmed write")
     rules.get_by_role("button", name="Give me a hint").click()
-    expect(rules).to_contain_text("One way takes a partition, a write, an election and a read.")
+    expect(rules).to_contain_text("Write to a cut-off leader, and let the others go on without it.")
+    expect(lab.page.get_by_text(title).filter(visible=True)).to_have_count(1)
     rules.get_by_role("button", name="Show the moves").click()
-    rules.get_by_role("button", name="Set up that cluster").click()
     for move in ("Cut S1 off", "Write x = 1 to S1", "Time out S2", "Let all messages arrive"):
         rules.locator("[aria-current=step]", has_text=move).click()
     expect(rules.get_by_text("Goal reached. A confirmed write is gone.")).to_be_in_viewport()
@@ -71,15 +73,18 @@ def test_a_changed_rule_has_a_goal_whose_hints_lead_to_the_run_with_raft(lab: La
     lab.notices.get_by_role("button", name="Play").click()
     assert lab.leader(above=1).id == "S2"
     expect(lab.notices).not_to_contain_text("The run is paused")
+    rules.get_by_role("link", name="Back to your cluster").click()
+    expect(lab.server("S5")).to_be_visible()
+    expect(lab.page).to_have_url(own_room)
 
 
 def test_a_rule_can_be_changed_and_restored(lab: Lab, rules: Locator) -> None:
     change = way(rules, "Votes without comparing logs", "without comparing")
     change.get_by_role("button", name="Change it").click()
     expect(lab.stage.get_by_role("button", name="Votes without comparing logs")).to_be_visible()
-    rules.get_by_role("searchbox").fill("")
+    expect(lab.page.get_by_text("Votes without comparing logs").filter(visible=True)).to_have_count(1)
     changed = rules.locator(".sheet-line[data-state=changed]")
-    expect(changed).to_contain_text("Instead of: Vote only for a candidate")
+    expect(changed).to_contain_text("Changed: Vote only for a candidate")
     rules.get_by_role("button", name="Put back").click()
     expect(changed).to_have_count(0)
     expect(lab.stage.get_by_role("button", name="Votes without comparing logs")).to_have_count(0)
@@ -116,7 +121,7 @@ def test_a_broken_rule_loses_a_confirmed_write_on_a_timeline_that_fits(page: Pag
     lab.expect_event(0)
     for _ in range(2):
         page.keyboard.press("Shift+ArrowRight")
-    expect(lab.headline).to_have_text("A rule is broken on purpose: Compares the length of the logs only.")
+    expect(lab.headline).to_have_text("A rule is broken on purpose.")
     found.get_by_role("button", name="Show the break").click()
     expect(lab.outcome("x = 3")).to_contain_text("lost")
     expect(lab.headline).to_contain_text("The client was told that x = 3 was stored. It is gone.")

@@ -194,8 +194,10 @@ def test_a_violation_is_tried_with_rafts_rule_in_place_and_then_compared(page, s
     assert violations(page) == []
 
 
-def test_a_violation_can_still_be_asked_about_after_the_first_line_has_moved_on(page, server):
+def test_a_violation_stays_in_the_first_line_and_can_be_asked_about_after_it_is_dismissed(page, server):
     lab = Lab(page).enter(server.url, (CASES / "second-leader.raft").read_text())
+    expect(lab.headline).to_contain_text("Safety broken: ")
+    page.locator("#headline").get_by_role("button", name="Dismiss").click()
     expect(lab.headline).to_contain_text("S3 committed")
     page.get_by_role("button", name="Why is safety broken?").click()
     expect(lab.inspector.locator(".why-t")).to_have_text("Why did one term get two leaders?")

@@ -225,8 +225,8 @@ def test_a_challenge_is_won_and_its_rule_is_demonstrated(page, host):
     lab.top.get_by_role("button", name="Break a rule").click()
     rules = page.get_by_role("region", name="Rules")
     rules.get_by_role("searchbox").fill("votes_for_any_log")
-    rules.get_by_role("article", name="Votes without comparing logs").get_by_text("Change it").click()
-    for name in ("Give me a hint", "Show the moves", "Set up that cluster"):
+    rules.get_by_role("article", name="Votes without comparing logs").get_by_text("Start the challenge").click()
+    for name in ("Give me a hint", "Show the moves"):
         rules.get_by_role("button", name=name).click()
     moves = rules.locator(".challenge-moves button")
     expect(moves.first).to_be_visible()

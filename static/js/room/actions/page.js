@@ -141,3 +141,11 @@ export function showViewpoint({ uiState }, server) {
   uiState.viewpoint = server;
   if (server) Object.assign(uiState, { view: "ring", selection: null, hover: null });
 }
+
+/**
+ * Take the harm up to the playhead out of the headline.
+ * @param {Lab} lab
+ */
+export function dismissHarm({ uiState, store, playhead: { branch, position } }) {
+  uiState.dismissed = store.stepsOf(branch).findLast((step) => step.position <= position);
+}

@@ -4,21 +4,62 @@
 /** @import { ViewModel } from "../../types/view.js" */
 /** @import { News } from "./news.js" */
 
-import { harmsIn } from "../../raft/harm.js";
+import { spaced } from "../../raft/commands.js";
+import { harmsIn, harmTo } from "../../raft/harm.js";
 import { leadersOf } from "../../raft/members.js";
 import { stepOf } from "../../raft/outcomes.js";
-import { harmOf, isUnsafe, propertyName, riskOf } from "../../raft/properties.js";
+import { describeFinding, harmOf, isUnsafe, propertyName, riskOf } from "../../raft/properties.js";
+import { statusOf } from "../../raft/status.js";
+import { isStalled } from "../../state/diagnosis.js";
+import { findingOf, hasHarm, keepsHarm, verdictOf } from "../../state/verdict.js";
 import { isFreePlay, isInventing, usesPlainWords } from "../../state/view_model.js";
+import { seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { earlierStepsEnd } from "../figure/contents.js";
-import { currentHarm } from "../harm.js";
+import { currentHarm, incompleteLeaders } from "../harm.js";
+import { isTrouble } from "./situation.js";
 
 /**
- * Return the harm as the first line, or null. While the user steps through later events, those are described instead.
+ * Say what harm a run has done. A request that is no longer recent or no longer wrong is described as it was then.
+ * @param {ViewModel} vm
+ * @param {import("../../generated/state.js").RunHarm} verdict
+ */
+export function describeVerdict(vm, verdict) {
+  const { client, property, position, time_us } = verdict;
+  if (client) {
+    const [now, then] = [vm.state, vm.stateAt?.(position)].map((state) => state && harmTo(state, verdict)?.says);
+    return now ??
+      t("At {seconds} s: {says}", { seconds: seconds(time_us, 1), says: then ?? t("A client got a wrong answer.") });
+  }
+  // The finding names the first entry that the leader lacks, which is often a no-op.
+  const { id, write } = incompleteLeaders(vm).find(({ write }) => write) ?? {};
+  if (id && write) {
+    return t("Safety broken: {id} leads without the committed write {write}.", { id, write: spaced(write) });
+  }
+  const finding = findingOf(vm, verdict);
+  return finding ? describeFinding(finding) : t("{property} is broken.", { property: propertyName(property) });
+}
+
+/**
+ * Return the verdict as the first line, or null if there is none that stays.
+ * @param {ViewModel} vm
+ * @returns {News|null}
+ */
+export function keptNews(vm) {
+  const verdict = keepsHarm(vm) && verdictOf(vm);
+  if (!verdict) return null;
+  const { position, client } = verdict;
+  return { says: describeVerdict(vm, verdict), position, alarming: true, isHarm: Boolean(client), isKept: true };
+}
+
+/**
+ * Return the harm of a lesson's step as the first line, or null. While the user steps through later events, those are
+ * described instead.
  * @param {ViewModel} vm
  * @returns {News|null}
  */
 export function harmNews(vm) {
+  if (keepsHarm(vm)) return null;
   const harm = currentHarm(vm);
   if (!harm || (vm.stepping && vm.previous && harmsIn(vm.previous)[0]?.says === harm.says)) return null;
   // An earlier harm must not hide that a term has two leaders.
@@ -78,10 +119,12 @@ function describeRisk(departure, state) {
  */
 export function describeAlarm(vm, state, news) {
   if (news.isHarm) return describeProperty(vm, state);
-  if (news.departure) return describeRisk(news.departure, state);
+  // After a harm, a warning of what could happen comes too late.
+  if (news.departure) return keepsHarm(vm) && hasHarm(vm) ? null : describeRisk(news.departure, state);
   const isBroken = news.alarming || (isInventing(vm) && state.violations.some(harmOf));
   if (!isBroken || vm.awaitsAnswer || (vm.recorded?.imported && Object.keys(state.clients).length === 0)) return null;
   if (state.linearizable === "no" || harmsIn(state).length > 0) return null;
+  if (keepsHarm(vm) && statusOf(state).harms.some(({ client }) => client)) return null;
   const says = news.alarming ? t("No client has noticed yet.") : t("Safety is broken, but no client has noticed yet.");
   // A challenge has its own goal, which this advice could contradict.
   if (vm.challenge) return [says];
@@ -90,4 +133,23 @@ export function describeAlarm(vm, state, news) {
   if (leadersOf(state).length > 1) return [`${says} ${t("Write to one leader, and read from the other.")}`, says];
   const isMissing = broken.includes("leader_completeness");
   return isMissing ? [`${says} ${t("Make a read miss a confirmed write.")}`, says] : [says];
+}
+
+/**
+ * Return the second line below a verdict that stays: its property, or what happens now if the run has moved on.
+ * @param {ViewModel} vm
+ * @param {News} kept the verdict
+ * @param {News} latest the sentence that it hides
+ * @param {import("./situation.js").Situation} situation
+ * @returns {import("./situation.js").Situation}
+ */
+export function describeAftermath(vm, kept, latest, situation) {
+  const { movedAt = 0, position, state, stepping } = vm;
+  const isLater = !latest.alarming && latest.position > kept.position;
+  if (stepping && isLater) return { wordings: [latest.says], verdict: "unknown" };
+  const hasMovedOn = kept.position < movedAt && movedAt <= position;
+  const alarm = state && !hasMovedOn && !isTrouble(situation) && !isStalled(state) && describeAlarm(vm, state, kept);
+  if (alarm) return { wordings: alarm, verdict: "unknown" };
+  const longer = isLater && hasMovedOn ? situation.wordings.map((says) => `${latest.says} ${says}`) : [];
+  return { ...situation, wordings: [...longer, ...situation.wordings] };
 }

@@ -6,16 +6,16 @@
 /** @import { Situation } from "./situation.js" */
 /** @import { WhyLink } from "./why_link.js" */
 
-import { html, render } from "../../page/html.js";
+import { html, icon, render } from "../../page/html.js";
 import { unbroken } from "../../raft/commands.js";
 import { nameChange, shownEnd } from "../../state/other_run.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { hidesCounts } from "../../state/view_model.js";
 import { seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
-import { describeAlarm, harmNews } from "./alarm.js";
+import { describeAftermath, describeAlarm, harmNews, keptNews } from "./alarm.js";
 import { createNewsFinder } from "./news.js";
-import { describeSituation } from "./situation.js";
+import { describeSituation, isTrouble } from "./situation.js";
 import { chooseWhyLink, isBeaten } from "./why_link.js";
 
 /**
@@ -30,11 +30,8 @@ const PROJECTOR_STAY_MS = 2000;
 /** A departure from Raft does not stop the run, and has two sentences. */
 const DEPARTURE_STAY_MS = 4000;
 
-/** @param {Situation} situation */
-const isTrouble = ({ verdict }) => verdict === "stuck" || verdict === "disrupted";
-
 /**
- * @typedef {Situation & {says: string, alarming: boolean, link: WhyLink|null, isOtherRun: boolean,
+ * @typedef {Situation & {says: string, alarming: boolean, link: WhyLink|null, isKept: boolean, isOtherRun: boolean,
  *   viewpoint: string|null}} Lines
  */
 
@@ -54,16 +51,21 @@ function askWhy(subject, send) {
  * @param {Send} send
  * @param {() => void} explain
  */
-function headline({ says, link, isOtherRun, viewpoint, verdict }, second, send, explain) {
+function headline({ says, link, isKept, isOtherRun, viewpoint, verdict }, second, send, explain) {
   const showAll = () => send({ type: "viewpoint", server: null });
   const goBack = () => send({ type: "other_run", change: null });
+  const dismiss = () => send({ type: "dismiss_harm" });
   const ask = () =>
     link?.position ? askWhy({ position: link.position }, send) : send({ type: "show_diagnosis", on: true });
   const followUp = link && link.about !== "news" &&
     html`${" "}<button type="button" @click="${ask}">${link.label}</button>`;
   return html`
     <p>${says}</p>
-    <button type="button" ?hidden="${link?.about !== "news"}" @click="${explain}">${t("Why?")}</button>
+    <button type="button" ?hidden="${!isKept && link?.about !== "news"}" @click="${explain}">${t("Why?")}</button>
+    ${isKept && html`
+      <button type="button" class="dismiss" aria-label="${t("Dismiss")}" title="${t("Dismiss")}"
+        @click="${dismiss}">${icon("cross")}</button>
+    `}
     <button type="button" ?hidden="${!viewpoint}" @click="${showAll}">${t("Show everything")}</button>
     ${isOtherRun && html`<button type="button" @click="${goBack}">${t("Back")}</button>`}
     <div class="situation" data-verdict="${verdict}" ?hidden="${second === null && !followUp}">
@@ -96,6 +98,11 @@ export function createHeadline(root, send, announce) {
   const findNews = createNewsFinder();
   /** @type {News|null} */
   let shown = null;
+  /**
+   * The verdict that covers that sentence.
+   * @type {News|null}
+   */
+  let kept = null;
   let since_ms = 0;
   /** @type {Situation|null} */
   let situation = null;
@@ -110,6 +117,7 @@ export function createHeadline(root, send, announce) {
   let attackEnd = 0;
 
   function explain() {
+    if (kept) return askWhy({ position: kept.position }, send);
     if (!shown) return;
     if (attackEnd) send({ type: "show_inspector" });
     askWhy(shown.request ?? { position: attackEnd && !shown.alarming ? attackEnd : shown.position }, send);
@@ -119,7 +127,7 @@ export function createHeadline(root, send, announce) {
   function draw() {
     if (!drawn) return;
     root.toggleAttribute("data-alarming", drawn.alarming);
-    root.toggleAttribute("data-harm", Boolean(shown?.isHarm));
+    root.toggleAttribute("data-harm", Boolean((kept ?? shown)?.isHarm));
     document.body.toggleAttribute("data-other-run", drawn.isOtherRun);
     if (drawn.viewpoint) document.body.dataset.viewpoint = drawn.viewpoint;
     else delete document.body.dataset.viewpoint;
@@ -196,16 +204,20 @@ export function createHeadline(root, send, announce) {
   return {
     update(vm) {
       if (!vm.state) return;
-      shown = nextNews(vm);
+      const verdict = vm.viewpoint || shownEnd(vm) ? null : keptNews(vm);
+      if (shown && verdict?.isHarm && verdict.position !== kept?.position) announce(verdict.says);
+      [kept, shown] = [verdict, nextNews(vm)];
       situation = nextSituation(vm, vm.state);
       attackEnd = isBeaten(vm) ? vm.position : 0;
-      const alarm = describeAlarm(vm, vm.state, shown);
+      const alarm = !kept && describeAlarm(vm, vm.state, shown);
+      const second = kept ? describeAftermath(vm, kept, shown, situation) : situation;
       /** @type {Lines} */
       const lines = {
-        ...alarm ? { wordings: alarm, verdict: shown.departure ? "at_risk" : "unknown" } : situation,
-        says: unbroken(shown.says),
-        alarming: shown.alarming,
-        link: chooseWhyLink(vm, vm.state, shown, document.body.matches(".lab:not(#compact)")),
+        ...alarm ? { wordings: alarm, verdict: shown.departure ? "at_risk" : "unknown" } : second,
+        says: unbroken((kept ?? shown).says),
+        alarming: (kept ?? shown).alarming,
+        link: chooseWhyLink(vm, vm.state, kept ?? shown, document.body.matches(".lab:not(#compact)")),
+        isKept: Boolean(kept),
         isOtherRun: Boolean(shownEnd(vm)),
         viewpoint: vm.viewpoint ?? null,
       };

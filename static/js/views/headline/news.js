@@ -28,6 +28,7 @@ import { describePrompt } from "./prompt.js";
  * @property {import("../../generated/state.js").Violation} [departure] the finding that it reports, if that is no harm
  * @property {{position: number, client: string}} [request] the step of the request that was harmed
  * @property {boolean} [isHarm] whether it reports harm to a client
+ * @property {boolean} [isKept] whether it stays until the user dismisses it
  * @property {boolean} [isCount] whether it counts towards a majority
  */
 
@@ -119,6 +120,12 @@ function describe({ step, drag, followsFailure }, event, run) {
         return `${t("Nobody has won term {old}.", { old: event.term - 1 })} ${sentenceOf(event)}`;
       }
       if (step.cause.kind === "timer") return `${t("{id} hears no leader.", { id })} ${sentenceOf(event)}`;
+      break;
+    case "SettingChanged":
+      // The stage names the rule.
+      if (event.key === "variant" && state?.settings.variant.length && isFreePlay(run)) {
+        return t("A rule is broken on purpose.");
+      }
       break;
     case "EntriesRejected":
       if (run.playing && hasOpenRequest(state?.servers[event.leader])) return null;
@@ -322,7 +329,8 @@ export function createNewsFinder() {
       const count = event && mayCount && run.state && describeCount(event, run.state);
       if (count) return { item, says: count, isCount: true };
       // A violation would give away the answer to the step's question.
-      const says = event ? describe(item, event, run) : run.awaitsAnswer ? null : describeViolation(step, run);
+      const isHidden = run.awaitsAnswer || step.position <= (run.dismissedAt ?? 0);
+      const says = event ? describe(item, event, run) : isHidden ? null : describeViolation(step, run);
       if (says) return { item, says };
     }
     return { item: null, says: "" };
@@ -342,6 +350,7 @@ export function createNewsFinder() {
     const key = [
       items[count - 1],
       run.awaitsAnswer,
+      run.dismissedAt,
       hidesCounts(run),
       run.shown,
       changeMarker(run.state.servers),

@@ -17,6 +17,9 @@ import { describeKnowledge } from "../viewpoint/knowledge.js";
  * @property {"commits"|"elects"|"stuck"|"disrupted"|"at_risk"|"unknown"} verdict
  */
 
+/** @param {Situation} situation */
+export const isTrouble = ({ verdict }) => verdict === "stuck" || verdict === "disrupted";
+
 /**
  * Say only who leads. Under a rule that a learner has built, a leader's reach does not tell whether it can commit.
  * @param {State} state

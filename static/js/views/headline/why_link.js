@@ -5,6 +5,7 @@
 /** @import { News } from "./news.js" */
 
 import { isUnsafe } from "../../raft/properties.js";
+import { statusOf } from "../../raft/status.js";
 import { findLaggard, isStalled, mayDiagnose } from "../../state/diagnosis.js";
 import { shownEnd } from "../../state/other_run.js";
 import { isFreePlay } from "../../state/view_model.js";
@@ -38,12 +39,14 @@ export function chooseWhyLink(vm, state, news, hasRoom) {
   /** @type {WhyLink|null} */
   const aboutNews = hasEvent ? { about: "news", label: t("Why?") } : null;
   // A user who steps through the events is interested in each of them.
-  if (!hasRoom || shownEnd(vm) || (aboutNews && (news.alarming || news.departure || vm.stepping))) return aboutNews;
+  const isUrgent = aboutNews && !news.isKept && (news.alarming || news.departure || vm.stepping);
+  if (!hasRoom || shownEnd(vm) || isUrgent) return aboutNews;
   const mayAsk = vm.position > 0 && mayDiagnose(vm);
   if (mayAsk && isStalled(state)) return { about: "diagnosis", label: t("Why no progress?") };
+  if (news.isKept) return aboutNews;
   // A server's viewpoint has no position to ask about.
-  const violation = isFreePlay(vm) && news.position > 0 && state.violations.findLast(isUnsafe);
-  if (violation) return { about: "violation", label: t("Why is safety broken?"), position: violation.position };
+  const verdict = isFreePlay(vm) && news.position > 0 && state.violations.some(isUnsafe) && statusOf(state).harms[0];
+  if (verdict) return { about: "violation", label: t("Why is safety broken?"), position: verdict.position };
   const id = mayAsk && !vm.playing && findLaggard(state);
   return id ? { about: "diagnosis", label: t("Why is {id} behind?", { id }) } : aboutNews;
 }

@@ -1,15 +1,15 @@
 // The Safety tab: the properties that are checked after every event, and any violations.
 
-import { isUnsafe, propertyName, propertySummary, riskOf } from "../../raft/properties.js";
+import { isUnsafe, propertyName, propertySummary } from "../../raft/properties.js";
 import { count, seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { classes, html, icon, render } from "../../page/html.js";
-import { violationsOfStep } from "../figure/contents.js";
 import { countUpTo, createFold } from "../fold.js";
 import { begin as beginWatch, closest, take as watchStep } from "./closest_model.js";
+import { listSafetyNotes } from "./safety_notes.js";
 
 /**
- * @import { State, Step, Violation } from "../../generated/state.js"
+ * @import { State, Step } from "../../generated/state.js"
  * @import { Send, ViewModel } from "../../types/view.js"
  * @typedef {Map<string, "warning"|"broken">} Verdicts the properties that have findings
  */
@@ -165,11 +165,8 @@ export class SafetyTab {
     if (state.linearizable === "no") broken.set("linearizability", "broken");
     const named = checkedProperties(vm, NAMED).map((name) => item(name, broken, amountOf(name, amounts, state)));
     const finer = checkedProperties(vm, FINER).map((name) => item(name, broken, ""));
-    // Harm first, and then the newest, so that lesser or earlier findings never push the current one out of view.
-    const blocks = violationsOfStep(vm).reverse().sort((one, two) => Number(isUnsafe(two)) - Number(isUnsafe(one)))
-      .map((violation) => violationBlock(violation, vm, this.send));
     const content = html`
-      <div class="viols">${blocks}</div>
+      <div class="viols">${listSafetyNotes(vm).map((note) => block(note, this.send))}</div>
       ${summary(vm, broken)}
       <ul class="props">${named}</ul>
       <details class="f2m" ?open="${FINER.some((name) => broken.has(name))}">
@@ -227,15 +224,11 @@ function closeCall(call, send) {
 }
 
 /**
- * Return the block for one violation, with buttons that jump to it and explain it.
- * @param {Violation} violation
- * @param {ViewModel} vm
+ * Return the block of a note, with buttons that jump to it and explain it.
+ * @param {import("./safety_notes.js").SafetyNote} note
  * @param {Send} send
  */
-function violationBlock(violation, vm, send) {
-  const { property, says, position, time_us } = violation;
-  const [name, isHarm] = [propertyName(property), isUnsafe(violation)];
-  const warning = property === "liveness" ? t("No progress") : t("Not as in Raft: {says}", { says: name });
+function block({ title, says, isHarm, position, time_us }, send) {
   const go = () => send({ type: "seek", position, evidence: true });
   const why = () => {
     go();
@@ -246,8 +239,8 @@ function violationBlock(violation, vm, send) {
     <div class="${classes("violation", !isHarm && "warning")}">
       ${icon(isHarm ? "alert" : "flag")}
       <div>
-        <b>${isHarm ? t("{name} broken", { name }) : warning}</b>
-        <p>${`${says} ${vm.violations.some(isUnsafe) ? "" : riskOf(violation)}`.trim()}</p>
+        <b>${title}</b>
+        <p>${says}</p>
         <div class="vf">
           <button type="button" @click="${go}">${place}</button>
           <button type="button" @click="${why}">${t("Why")}</button>

@@ -205,7 +205,8 @@ class LogMatrix {
       earlierStepsEnd(vm) === earlierStepsEnd(before) && hidesCounts(vm) === hidesCounts(before) &&
       vm.pickVotes === before.pickVotes &&
       vm.picking?.question === before.picking?.question &&
-      vm.violations.length === before.violations.length && currentHarm(vm)?.says === currentHarm(before)?.says;
+      vm.violations.length === before.violations.length && currentHarm(vm)?.says === currentHarm(before)?.says &&
+      vm.dismissedAt === before.dismissedAt;
     if (this.#isHidden || (sameDesk && (vm.state === before.state || this.#isSteady(vm, before)))) return;
     if (this.#window.isMeasured) this.#draw();
     else this.#measure();

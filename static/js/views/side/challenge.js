@@ -6,21 +6,10 @@
 import { button } from "../../page/buttons.js";
 import { html, icon } from "../../page/html.js";
 import { readFromTab, saveInTab } from "../../page/tab_storage.js";
-import {
-  describeChallengeMove,
-  describeFaults,
-  describeStart,
-  isSetUp,
-  listMissing,
-  nameGoal,
-  nameHarm,
-} from "../../raft/challenges.js";
+import { describeChallengeMove, describeStart, nameGoal, nameHarm } from "../../raft/challenges.js";
 import { isUnsafe } from "../../raft/properties.js";
 import { decisionOf } from "../../state/answers.js";
-import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
-import { currentHarm } from "../harm.js";
-import { harmNews } from "../headline/alarm.js";
 
 /**
  * Create a function that returns the card for the challenge of a view model.
@@ -29,7 +18,7 @@ import { harmNews } from "../headline/alarm.js";
  */
 export function createChallengeCard(send, redraw) {
   /**
-   * The number of hints that are shown for each variant. They stay open in the cluster that is set up for them.
+   * The number of hints that are shown for each variant. They stay open when its challenge starts again.
    * @type {Record<string, number>}
    */
   const hints = readFromTab("hints") ?? {};
@@ -47,32 +36,10 @@ export function createChallengeCard(send, redraw) {
 
   /**
    * @param {Challenge} challenge
-   * @param {string} label
-   */
-  function setUpButton({ set_up }, label) {
-    const open = () => {
-      saveInTab("opens challenge", true);
-      send({ type: "open", wanted: { script: set_up }, failed: (says) => send({ type: "toast", says }) });
-    };
-    return button(label, open, { look: "sm", title: t("Opens a new cluster. Back returns to this one.") });
-  }
-
-  /**
-   * @param {Challenge} challenge
    * @param {ViewModel} vm
    */
-  function moveList(challenge, { state, origin }) {
+  function moveList(challenge, { state }) {
     const sentences = challenge.moves.map((move) => describeChallengeMove(move, state));
-    const start = describeStart(challenge);
-    if (!origin || !isSetUp(challenge, origin)) {
-      return html`
-        <p>${t("These moves work in a prepared cluster of {n:server|servers}.", {
-          n: challenge.servers,
-        })}${" "}${start}</p>
-        <ol class="challenge-moves">${sentences.map((says) => html`<li>${says}</li>`)}</ol>
-        <div class="sideacts">${setUpButton(challenge, t("Set up that cluster"))}</div>
-      `;
-    }
     const items = sentences.map((says, at) => {
       const accepted = () => {
         nextMove = at + 1;
@@ -84,19 +51,16 @@ export function createChallengeCard(send, redraw) {
       }" @click="${make}">${says}</button></li>`;
     });
     return html`
-      <p>${start}${" "}${t("Make these moves in order, or press each one:")}</p>
+      <p>${describeStart(challenge)}${" "}${t("Make these moves in order, or press each one:")}</p>
       <ol class="challenge-moves">${items}</ol>
     `;
   }
 
   /**
-   * Ask about the harm that the headline names, or else about the one that the room has found.
+   * Ask about the harm with which the challenge was won.
    * @param {import("../../generated/frames.js").GoalVerdict} success
-   * @param {ViewModel} vm
    */
-  function askWhy({ cause_position, client: asker, has_decision }, vm) {
-    const isLocal = currentHarm(vm)?.outcome.operation.read === "local";
-    const { position, client } = (!isLocal && harmNews(vm)?.request) || { position: cause_position, client: asker };
+  function askWhy({ cause_position: position, client, has_decision }) {
     awaited = has_decision ? position : 0;
     send({ type: "show_inspector" });
     send({ type: "select", selection: { kind: "event", id: String(position), position, client } });
@@ -122,7 +86,7 @@ export function createChallengeCard(send, redraw) {
           ? t("Goal reached. {harm}.", { harm })
           : t("You have found another harm. {harm}.", { harm })}
       </p>
-      <div class="sideacts">${button(label, () => askWhy(success, vm), { look: "sm primary" })}</div>
+      <div class="sideacts">${button(label, () => askWhy(success), { look: "sm primary" })}</div>
     `;
   }
 
@@ -145,23 +109,20 @@ export function createChallengeCard(send, redraw) {
     openAwaitedRun(vm);
     const { variant, goal } = challenge;
     const shown = hints[variant] ?? 0;
-    const isPrepared = vm.origin && isSetUp(challenge, vm.origin);
-    const missing = vm.state && !isPrepared && shown < 2 && !challenge.success ? listMissing(challenge, vm.state) : [];
+    const restart = () => send({ type: "start_challenge", variant });
+    const back = readFromTab("before challenge");
     const next = shown < 2
       ? button(shown === 0 ? t("Give me a hint") : t("Show the moves"), () => showHint(variant), { look: "sm" })
       : button(t("Watch it"), () => send({ type: "watch_harm", variant }), { look: "sm", icon: "play" });
     return html`
       <h2>${t("Goal: {goal}", { goal: nameGoal(goal) })}</h2>
-      ${missing.length > 0 && html`
-        <p>${t("The known solution needs {needs}.", { needs: list(missing) })}</p>
-        <div class="sideacts">${setUpButton(challenge, t("Set up that cluster"))}</div>
-      `}
       <div aria-live="polite">
-        ${shown > 0 && html`<p>${describeFaults(challenge)}</p>`}
+        ${shown > 0 && html`<p><b>${challenge.idea}</b></p>`}
         ${shown > 1 && moveList(challenge, vm)}
       </div>
       <div class="challenge-outcome" role="status">${outcome(challenge, vm)}</div>
-      <div class="sideacts">${shown > 1 && isPrepared && setUpButton(challenge, t("Start again"))}${next}</div>
+      <div class="sideacts">${next}${button(t("Start again"), restart, { look: "sm" })}</div>
+      ${back && html`<p><a href="${back}">${t("Back to your cluster")}</a></p>`}
     `;
   };
 }

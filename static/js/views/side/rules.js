@@ -5,7 +5,7 @@
 /** @import { SheetLine } from "../rule_sheet.js" */
 
 import { nameHarm } from "../../raft/challenges.js";
-import { rulebook, variantTitles } from "../../raft/rulebook.js";
+import { rulebook } from "../../raft/rulebook.js";
 import { t } from "../../words/translate.js";
 import { guard, html, icon, render } from "../../page/html.js";
 import { button } from "../../page/buttons.js";
@@ -50,9 +50,20 @@ const watchButton = ({ name, harm }, send, look) =>
 
 /**
  * @param {Variant} variant
- * @param {Context} context
+ * @param {Send} send
  */
-function variantCard(variant, { enabled, send }) {
+const challengeButton = ({ name, harm }, send) =>
+  harm && button(t("Start the challenge"), () => send({ type: "start_challenge", variant: name }), {
+    look: "sm primary",
+    title: t("Opens a cluster in which it can be won. Your cluster stays as it is."),
+  });
+
+/**
+ * @param {Variant} variant
+ * @param {Context} context
+ * @param {boolean} isFirst whether it is the change of its rule to start with
+ */
+function variantCard(variant, { enabled, send }, isFirst) {
   const { name, title, story, violates } = variant;
   const isOn = enabled.includes(name);
   const harm = nameHarm(variant.harm);
@@ -60,11 +71,13 @@ function variantCard(variant, { enabled, send }) {
   const find = () => send({ type: "find_break", variant: name, seed: 1 });
   return html`
     <article class="way" aria-label="${title}">
+      ${isFirst && html`<span class="chip">${t("Start with this one")}</span>`}
       <h3>${title}</h3>
       <p>${story}</p>
       <p class="${harm ? "way-harm" : "faint"}">${harm ? [icon("alert"), harm] : t("No harm to a client is known")}</p>
       <div class="sideacts">
-        ${button(isOn ? t("Put it back") : t("Change it"), change, { look: "sm", "aria-pressed": String(isOn) })}
+        ${challengeButton(variant, send)}
+        ${button(isOn ? t("Put it back") : t("Change it here"), change, { look: "sm", "aria-pressed": String(isOn) })}
         ${watchButton(variant, send, "sm")}
         ${violates.length > 0 && button(t("Find a break"), find, { look: "sm ghost" })}
       </div>
@@ -79,7 +92,9 @@ function variantCard(variant, { enabled, send }) {
  */
 function ruleLine(rule, context) {
   const cards = (/** @type {string[]} */ names) =>
-    names.map((name) => isFound(name, rule, context) && variantCard(context.book.variants[name], context));
+    names.map((name) =>
+      isFound(name, rule, context) && variantCard(context.book.variants[name], context, name === rule.variants[0])
+    );
   const groups = rule.folded.map(({ title, variants }) => {
     const count = variants.filter((name) => isFound(name, rule, context)).length;
     return count > 0 && html`
@@ -90,17 +105,15 @@ function ruleLine(rule, context) {
     `;
   });
   const details = html`<p class="eyebrow">${t("What a server could do instead")}</p>${cards(rule.variants)}${groups}`;
-  const changes = variantsOf(rule).filter((name) => context.enabled.includes(name));
+  const isChanged = variantsOf(rule).some((name) => context.enabled.includes(name));
   const { id, says, source } = rule;
-  return changes.length === 0
-    ? { id, says, source, details, state: "holds" }
-    : { id, says: variantTitles(changes), name: t("Instead of: {rule}", { rule: says }), details, state: "changed" };
+  return { id, says, source, details, state: isChanged ? "changed" : "holds" };
 }
 
 /**
- * Return a place to start, or what can be done with the rules that are changed.
+ * Return a place to start, or what can be done with the rules that are changed. Their names are on the stage.
  * @param {Context} context
- * @param {unknown} challenge the card of the rule that was changed last, if it has one
+ * @param {unknown} challenge its card, if the cluster was set up for one
  */
 function introduction({ book, enabled, send }, challenge) {
   if (enabled.length === 0) {
@@ -114,9 +127,12 @@ function introduction({ book, enabled, send }, challenge) {
   }
   const find = () => send({ type: "find_break", variant: enabled.join(","), seed: 1 });
   const canBreak = enabled.some((name) => book.variants[name]?.violates.length > 0);
+  const latest = book.variants[enabled.at(-1) ?? ""];
   return html`
-    <p><b>${variantTitles(enabled)}</b></p>
-    ${challenge || html`<p>${t("Attack the cluster yourself, or let the lab search for a run that breaks it.")}</p>`}
+    ${challenge || html`
+      <p>${t("Attack the cluster yourself, or let the lab search for a run that breaks it.")}</p>
+      <div class="sideacts">${latest && challengeButton(latest, send)}</div>
+    `}
     <div class="sideacts rule-exits">
       ${canBreak && button(t("Find a break"), find, { look: "sm", icon: "search" })}
       ${button(t("Put back"), () => setVariants([], send), { look: "sm" })}
@@ -189,10 +205,12 @@ export function createRules(root, send) {
     render(html`<div class="rule-list">${intro}${list}</div>${search && searchBox(search, send)}`, root);
   }
 
-  /** Bring the goal into view, because the button that has changed the rule can be far below it. */
-  function showGoal() {
+  /** Fold the sheet and bring its introduction into view, because the button that changed the rule can be far below. */
+  function showIntroduction() {
     const intro = /** @type {HTMLElement|null} */ (root.querySelector(".rule-intro"));
     if (root.contains(document.activeElement)) intro?.focus();
+    const field = root.querySelector("input");
+    if (field) setFilter({ target: Object.assign(field, { value: "" }) });
     intro?.parentElement?.scrollTo(0, 0);
   }
 
@@ -200,12 +218,12 @@ export function createRules(root, send) {
 
   return {
     update(vm) {
-      const [before, now] = [last?.challenge, vm.challenge];
+      const [before, now, known] = [last?.challenge, vm.challenge, enabled];
       last = vm;
       search = vm.search ?? null;
       enabled = vm.state?.settings.variant ?? [];
       draw();
-      if (now && now.variant !== before?.variant) showGoal();
+      if (enabled.some((name) => !known.includes(name))) showIntroduction();
       else if (now?.success?.harm === now?.goal && now?.success !== before?.success) {
         root.querySelector(".challenge-outcome")?.scrollIntoView({ block: "nearest" });
       }

@@ -10,14 +10,13 @@ from pathlib import Path
 import pytest
 
 from app.common.errors import RequestError
+from app.learning.explain.ideas import IDEAS
 from app.learning.explain.sheet import challenge_document
 from raft_core.diagnosis.reach import leaders_of
 from raft_core.explore.challenge import derive_challenge
 from raft_core.explore.client_harm import HARMS
 from raft_core.explore.demonstration import list_scripts
 from raft_core.script import parse
-from raft_core.settings import Settings
-from raft_core.trace.document import settings_document
 from tests.app.telling import PROGRAM, broadcast_of, told
 from tests.app.watching import ask, news, room_of
 
@@ -67,22 +66,16 @@ def test_the_second_hint_has_words_and_reaches_the_goal(make_settings):
 
 
 def check_words(challenges):
-    """Check that the browser has words for every move and for every setting that is needed."""
-    sandbox = {"servers": dict.fromkeys("12345"), "settings": settings_document(Settings())}
+    """Check that every variant has an idea, and that the browser has words for every move."""
+    assert set(IDEAS) == set(challenges)
     program = PROGRAM.with_name("told_challenges.js")
     command = [Path(sys.executable).with_name("deno"), "run", "--no-remote", "--no-npm", "--no-lock", program]
-    given = json.dumps({"challenges": list(challenges.values()), "sandbox": sandbox})
+    given = json.dumps(list(challenges.values()))
     printed = subprocess.run(command, input=given, stdout=subprocess.PIPE, text=True, check=True).stdout
     words = dict(zip(challenges, json.loads(printed), strict=True))
-    assert [move for each in words.values() for move in each["moves"] if not move[0].isupper() or "NaN" in move] == []
-    assert [need for each in words.values() for need in each["missing"] if "=" in need] == []
-    assert words["waits_for_all"] == {
-        "faults": "One way takes a crash, a write and a long wait.",
-        "moves": ["Crash S3", "Let the timers run", "Write x = 1", "Let 14 s pass"],
-        "missing": [],
-    }
-    assert words["half_is_enough"]["missing"] == ["4 servers"]
-    assert words["promise_counts_as_vote"]["missing"] == ["PreVote on"]
+    assert [move for moves in words.values() for move in moves if not move[0].isupper() or "NaN" in move] == []
+    assert words["waits_for_all"] == ["Crash S3", "Let the timers run", "Write x = 1", "Let 14 s pass"]
+    assert challenges["promise_counts_as_vote"]["needs"] == {"pre_vote": "on"}
 
 
 @pytest.mark.parametrize(

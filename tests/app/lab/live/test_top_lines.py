@@ -136,11 +136,12 @@ def test_a_stale_read_is_marked_however_many_requests_follow_the_write():
     assert end["answers"][0] == "Read x locally: none, stale"
 
 
-def test_a_stale_local_read_leaves_the_headline_with_the_next_fault_and_stays_on_the_card():
+def test_a_stale_local_read_stays_in_the_headline_above_the_next_fault():
     script = LED + "isolate S5; client c1 put x 1; run 100ms; client c2 get x to=S5 read=local; run 20ms; crash S4"
-    [[*_, before, end]] = told([broadcast_of(script)[1]], role="control")
-    assert before["first"] == "A client read x = none after x = 1 was confirmed."
-    assert (end["first"], end["second"][:17]) == ("S4 crashed.", "Writes can commit")
+    session, broadcast = broadcast_of(script)
+    [[*_, before, end]] = told([broadcast], role="control", movedAt=session.main.last_position)
+    assert before["first"] == end["first"] == "A client read x = none after x = 1 was confirmed."
+    assert end["second"].startswith("S4 crashed. Writes can commit")
     assert "Read x locally: none, stale" in end["answers"]
 
 

@@ -1,6 +1,8 @@
 """Tests for the table of known messages, the ratings, and the sentences that begin a report."""
 
 import json
+import re
+from itertools import cycle
 
 import pytest
 
@@ -35,7 +37,14 @@ def test_every_wording_finds_its_own_message_and_has_a_complete_explanation():
         ("failed to get previous log: log not found", "Normal. Written by a follower", "consistency check"),
         ("[WARN] raft: InstallSnapshot to {Voter x x:1} rejected", "Needs action. Written by a leader", "x:1"),
         ("[ERR] raft: Failed to get log at index 5: log not found", "Worth watching. Written by a leader", "snapshot"),
-        ("[ERR] raft: Failed to get log at 5: log not found", "Needs action. Written by a starting server", "panics"),
+        ("[ERR] raft: Failed to get log at 5: log not found", "Needs action. Written by a server in any", "panics"),
+        ("raft: restore committed logs enabled but log store does not support it", "Needs action", "Doesn't start"),
+        ('{"@message":"failed to install snapshot","error":"bad"}', "Needs action. Written by a follower", "decode"),
+        ('{"@message":"failed to install snapshot","error":"EOF","id":"2-9"}', "Worth watching", "try again"),
+        ("not initiating automatic transition out of joint configuration voters=(1)", "Worth watching", "stays in"),
+        ("initiating automatic transition out of joint configuration voters=(1)", "Normal", "Proposes"),
+        (zap("sending database snapshot to client"), "Normal. Written by a server in any role", "backup"),
+        (zap("successfully sent database snapshot to client"), "Normal. Written by a server in any role", "backup"),
         ("compacting logs: from=1 to=5", "Normal. Written by a server in any role (hashicorp/raft)", "Discards"),
         ("[INFO] raft: Added peer node-2, starting replication", "Normal. Written by a leader", "log to node-2"),
         ('raft: failed to heartbeat to: peer=x:1 error="connection refused"', "Worth watching", "nothing listens"),
@@ -71,6 +80,30 @@ def test_a_single_line_is_rated_and_explained(text, label, says):
 )
 def test_the_same_words_from_another_part_of_a_service_are_not_explained(text):
     assert ServiceLine.parse(1, text, "").message is None
+
+
+def test_no_message_is_explained_as_its_negation():
+    for (message, text), negation in zip(example_lines(), cycle(["not", "Never", "no longer", "didn't"])):
+        negated = re.sub(r"(raft: (?:5a\w+ )?|etcdserver: )", rf"\1{negation} ", text, count=1)
+        assert ServiceLine.parse(1, negated, "").message is not message, negated
+
+
+def test_pre_votes_of_raft_rs_are_not_votes():
+    cast = '["[logterm: 5, index: 9, vote: 0] cast vote for {} [logterm: 5, index: 9] at term 6"] ["msg type"={}]'
+    for kind, is_broken in (("MsgRequestPreVote", False), ("MsgRequestVote", True)):
+        said = report("\n".join(f"{cast.format(peer, kind)} [raft_id=1] [region_id=7]" for peer in "23"))
+        assert any("one_vote_per_term" in line for line in said) == is_broken
+
+
+@pytest.mark.parametrize("unreached", ["", "b", "bc"])
+def test_a_lost_pre_vote_is_not_blamed_on_peers_that_were_down(unreached):
+    failed = 'raft: failed to make requestVote RPC: target="{{Voter {0} {0}:1}}" error=EOF term=4'
+    candidate = 'raft: entering candidate state: node="Node at a:1 [Candidate]" term=4'
+    lost = "raft: pre-vote campaign failed, waiting for election timeout: term=4 tally=1 refused=2 votesNeeded=2"
+    said = report("\n".join([failed.format("d"), candidate, *map(failed.format, unreached), lost]))
+    assert any("refused it or couldn't be reached" in line for line in said)
+    assert ("its requests got no answer (line 3 and line 4)" in said[0]) == (unreached == "bc")
+    assert ("Nobody refused" in said[0]) == (unreached == "bc")
 
 
 def test_the_report_begins_with_what_happened():

@@ -13,7 +13,8 @@ Each `[[message]]` has these keys:
                  that quotes it.
     is_generic   true if another program, such as a student's Raft, may well print the same words.
 
-The message that begins first in a line wins, and among those the first in the table.
+The message that begins first in a line wins, and among those the first in the table. Words that directly
+follow a negation are not a message, so a negated message needs a row of its own.
 """
 
 import re
@@ -54,6 +55,7 @@ _PLACEHOLDERS: Final = {
     **{name: rf"(?P<{name}>\d{{1,20}})\b" for name in ("term", "higher", "index", "commit", "last", "ticks")},
 }
 _OPTIONAL: Final = re.compile(r"\[([^\]]*\{(\w+)\}[^\]]*)\]")
+_NEGATION: Final = re.compile(r"(?:\b(?:not|never|cannot|no longer|failed to|unable to)|n't) $", re.IGNORECASE)
 _WORD: Final = re.compile(r"[A-Za-z]+")
 
 
@@ -110,10 +112,14 @@ def expand(pattern: str) -> str:
 
 def find_messages(text: str) -> Iterator[tuple[Message, re.Match[str]]]:
     """Yield every match of a message in a line, in the order of precedence."""
-    index = _by_first_word()
+    index, negated_until = _by_first_word(), 0
     for word in _WORD.finditer(text):
         for pattern, message in index.get(word[0].lower(), ()):
-            if found := pattern.match(text, word.start()):
+            if word.start() < negated_until or not (found := pattern.match(text, word.start())):
+                continue
+            if _NEGATION.search(text, max(0, word.start() - 12), word.start()):
+                negated_until = found.end()
+            else:
                 yield message, found
 
 

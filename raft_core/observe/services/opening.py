@@ -19,7 +19,7 @@ def describe(log: ServiceLog) -> list[str]:
     """Return a few sentences on what happened. A single line needs only its own explanation."""
     if len(log.lines) == 1:
         return []
-    return [*_elections(log), *_connections(log.lines), *_events(log), _ratings(log.lines)]
+    return [*_elections(log), *_connections(log.lines), *_unreached(log), *_events(log), _ratings(log.lines)]
 
 
 def leader_lines(lines: Sequence[ServiceLine]) -> list[ServiceLine]:
@@ -69,6 +69,23 @@ def _connections(lines: Sequence[ServiceLine]) -> Iterator[str]:
     if peers:
         names = [name for name, _ in peers.most_common(MAX_NAMES)] + ["others"] * (len(peers) > MAX_NAMES)
         yield f"Contact with {listed(names)} failed in {_lines(sum(peers.values()))}."
+
+
+def _unreached(log: ServiceLog) -> list[str]:
+    """Return a sentence on the last pre-vote whose "refusals" were all failed requests, if there is one."""
+    failed: dict[str, dict[str, ServiceLine]] = {}
+    sentences = []
+    for line in log.lines:
+        requests = failed.setdefault(line.server, {})
+        if line.kind == "role":
+            requests.clear()
+        elif line.kind == "unreachable" and line.message and line.message.writer == "candidate":
+            requests[line.values.get("peer", "")] = line
+        elif line.server and 0 < int(line.values.get("refused", 0)) <= len(requests):
+            places = listed([log.files.place(request.number) for request in requests.values()])
+            lost = log.files.place(line.number)
+            sentences = [f"Nobody refused the lost pre-vote ({lost}): its requests got no answer ({places})."]
+    return sentences
 
 
 def _events(log: ServiceLog) -> Iterator[str]:

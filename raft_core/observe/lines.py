@@ -104,21 +104,26 @@ def _is_more_of(one: TestLines, other: TestLines) -> bool:
     return len(clusters) == 2 and clusters[0] == clusters[1] is not None and one.nodes.isdisjoint(other.nodes)
 
 
-def lines_of(text: str, *, with_comments: bool = False) -> Iterator[tuple[int, str]]:
-    """Yield each line with its number, skipping blank lines and, by default, # comments."""
+def lines_of(text: str, *, is_verbatim: bool = False) -> Iterator[tuple[int, str]]:
+    """Yield each line with its number, skipping blank lines.
+
+    `is_verbatim` keeps # comments, and the JSON object around a line if it may say where the line comes from.
+    """
     for number, line in enumerate(text.split("\n"), 1):
-        stripped = _printed(line).strip()
-        if stripped and (with_comments or not stripped.startswith("#")):
+        stripped = _printed(line, is_verbatim=is_verbatim).strip()
+        if stripped and (is_verbatim or not stripped.startswith("#")):
             yield number, stripped
 
 
-def _printed(line: str) -> str:
+def _printed(line: str, *, is_verbatim: bool) -> str:
     """Unwrap the output from a line of `go test -json` or of Docker's log file. Return other lines unchanged."""
     name = "Output" if '"Action":"' in line else "log" if line.startswith(('{"log":"', '{"log": "')) else ""
     if not name:
         return line
     try:
-        return str(json.loads(line).get(name, ""))
+        fields = json.loads(line)
+        has_labels = name == "log" and not ("stream" in fields and fields.keys() <= {"log", "stream", "time"})
+        return line if is_verbatim and has_labels else str(fields.get(name, ""))
     except (ValueError, AttributeError, RecursionError):
         return line
 

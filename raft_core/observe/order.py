@@ -18,7 +18,10 @@ def name_of(logged: LoggedMessage) -> Name | None:
 def in_order(lines: list[Observation]) -> list[Observation]:
     """Return the lines in the most plausible order, preserving the order of each node's own lines."""
     if all(line.time_us is not None for line in lines):
-        lines = sorted(lines, key=lambda line: line.time_us or 0)
+        times = [line.time_us or 0 for line in lines]
+        # In a log that begins with its newest line, lines with the same time are reversed too.
+        is_reversed = times == sorted(times, reverse=True) and len(set(times)) > len({line.node for line in lines})
+        lines = sorted(lines[::-1] if is_reversed else lines, key=lambda line: line.time_us or 0)
     to_be_sent: dict[Name, int] = {}
     for line in lines:
         for name in filter(None, map(name_of, line.sent)):

@@ -16,11 +16,16 @@ _PREFIXES: Final = (
 
 def split_prefix(line: str) -> tuple[str, str]:
     """Return the container or host that a line's prefixes name, or "", and the line without prefixes and colours."""
-    source, rest = "", _COLOUR.sub("", line)
+    source, rest = "", without_colours(line)
     for prefix in _PREFIXES:
         if found := prefix.match(rest):
             source, rest = found.groupdict().get("source") or source, rest[found.end() :]
     return source, rest
+
+
+def without_colours(line: str) -> str:
+    """Return a line without a terminal's colour codes."""
+    return _COLOUR.sub("", line)
 
 
 def without_prefix(line: str) -> str:

@@ -7,9 +7,9 @@ from typing import Final, TypeAlias
 
 from raft_core.observe.etcd import is_etcd, read_etcd
 from raft_core.observe.files import HEADER, FileHeaders
-from raft_core.observe.json_lines import is_json_line, nodes_of, read_by_pattern, read_json_lines
+from raft_core.observe.json_lines import FIELDS, is_json_line, nodes_of, read_by_pattern, read_json_lines
 from raft_core.observe.lines import Fields, RawLine, TestLines, json_object, lines_of, parts_of
-from raft_core.observe.observation import MAX_BYTES, LogError, ObservedLog
+from raft_core.observe.observation import MAX_BYTES, ROLES, LogError, ObservedLog
 from raft_core.observe.order import in_order
 from raft_core.observe.panics import add_panics, find_panics
 from raft_core.observe.pattern import Pattern
@@ -23,7 +23,7 @@ ADVICE: Final = (
     "Print JSON lines, or say with a pattern where the server stands in a line. "
     "If the lines do not name the server that prints them, add its name first: sed 's/^/S1 /'"
 )
-_GROUP_ID: Final = re.compile(r"\b(?:region_id|group_id|raft_group|gid)[=:] ?(\w+)")
+_GROUP_ID: Final = re.compile(r"\b(?:region_id|group_id|raft_group|gid|channel)[=:] ?(\w+)")
 Reader: TypeAlias = Callable[[list[RawLine]], ObservedLog]
 
 
@@ -58,6 +58,11 @@ def read_runs(
     if len(text) > MAX_BYTES:
         raise LogError(1, f"the log has more than {MAX_BYTES:,} bytes")
     files, forms = FileHeaders.from_text(text), _Forms()
+
+    def of_service() -> LogFile | None:
+        logs, omitted = read_services(text, files, members) if pattern is None and not forms.is_known else ([], 0)
+        return LogFile(logs, omitted) if logs else None
+
     try:
         parts, passed_over, cut_off = parts_of(text, forms.read if pattern is None else pattern.read)
         read = forms.reader if pattern is None else read_by_pattern
@@ -70,10 +75,10 @@ def read_runs(
                 run.voters = tuple(members)
                 run.nodes = nodes_of(run.lines, run.voters)
     except LogError as error:
-        if pattern is None and not forms.is_known and (file := LogFile(*read_services(text, files, members))).runs:
+        if file := of_service():
             return file
         raise in_its_file(error, files) from None
-    return LogFile(runs, max(0, passed_over - add_panics(runs, text, files)), tuple(cut_off))
+    return of_service() or LogFile(runs, max(0, passed_over - add_panics(runs, text, files)), tuple(cut_off))
 
 
 def in_its_file(error: LogError, files: FileHeaders) -> LogError:
@@ -118,7 +123,7 @@ class _Forms:
     def __init__(self) -> None:
         self._fits: Callable[[Fields], bool] | None = None
         self.is_known = False
-        """Whether a line had one of the formats. A field such as `term` alone may also come from a service."""
+        """Whether a line had one of the formats. A field such as `term` or `node` may also come from a service."""
 
     @property
     def reader(self) -> Reader:
@@ -134,8 +139,15 @@ class _Forms:
             self._fits = next((fits for fits in (is_etcd, is_json_line) if fits(fields)), None)
         if self._fits is None or not self._fits(fields):
             return None
-        self.is_known |= self._fits is is_etcd or "node" in fields
+        self.is_known |= self._fits is is_etcd or _reports_state(fields)
         return fields
+
+
+def _reports_state(fields: Fields) -> bool:
+    """Return whether an object reports a node's state, and isn't just a service's message with the node's name."""
+    has_text_as_log = isinstance(fields.get("log"), str)
+    has_only_state = fields.keys() <= set(FIELDS) and not fields.keys() <= {"node", "group", "time"}
+    return "node" in fields and not has_text_as_log and (has_only_state or fields.get("role") in list(ROLES))
 
 
 def _runs(part: TestLines, read: Reader, *, is_one_run: bool) -> list[ObservedLog]:

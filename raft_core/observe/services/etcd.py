@@ -7,7 +7,7 @@ from raft_core.observe.services.library import RaftLibrary, first_group
 from raft_core.observe.services.message import ID, IS, Message, Values, expand
 from raft_core.phrase import listed
 
-_SPEAKER: Final = r"""(?:([0-9a-f]{14,16})|(?:^|[\s"'\]|>=]|\D:)([0-9a-f]{1,13})) (?:\[[^\[\]]*\] )?$"""
+_SPEAKER: Final = r"""(?:([0-9a-f]{14,16})|(?:^|[\s"'\]|>=;)]|\D[:,])([0-9a-f]{1,13})) (?:\[[^\[\]]*\] )?$"""
 """The ID before a message. A short one must not be the end of a time or of a name."""
 _PEER_FIELD: Final = r"\b(?:peer-id(?:-from)?|(?:remote|removed)-member-id|remote-snapshot-sender-id)"
 _LAST_ENTRY: Final = r"\[logterm: (\d{1,20}), index: (\d{1,20})"

@@ -20,6 +20,9 @@ _VALUES_AFTER: Final = {
     "term": r" term[= ](\d{1,20})\b",
     "leader": r'(?: leader(?:-address)?=|have a leader: |\(Leader: )"?(?!Node )([^\s"=){]+)(?=[\s")]|$)',
 }
+SERVICE_LOGGER: Final = re.compile(r"(?:agent|consul|nomad|vault|core|storage|http|client|serf|memberlist)(?:\.|$)")
+"""The loggers of Consul, Nomad and Vault."""
+_RAFT_WORDS: Final = re.compile(r"vot|elect|term|leader|log|entr|snapshot|peer|heartbeat|contact|configuration")
 
 
 def _is_foreign(found: re.Match[str]) -> bool:
@@ -27,7 +30,9 @@ def _is_foreign(found: re.Match[str]) -> bool:
     before = found.string[: found.start()]
     logger = first_group(r"\[[A-Z]{3,5}\] +([\w.-]+): $", before) or first_group(r"@module=(\S+)", found.string)
     if logger:
-        return not re.search(r"raft|snapshot", logger)
+        # A program may give the library a logger of any name, such as that of the server.
+        is_unrelated = SERVICE_LOGGER.match(logger) or not _RAFT_WORDS.search(found[0].lower())
+        return bool(is_unrelated) and not re.search(r"raft|snapshot", logger)
     return "raft: " not in before and ("etcdserver" in before or "etcd" in found.string[found.end() :])
 
 

@@ -1,26 +1,18 @@
 """One line of a service's log: where and when it was printed, and what it says."""
 
-import json
 import re
-from contextlib import suppress
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta
 from typing import Final
 
-from raft_core.observe.fatal_lines import is_fatal
-from raft_core.observe.lines import json_object
-from raft_core.observe.prefixes import split_prefix
 from raft_core.observe.services.etcd import ETCD, TIKV
 from raft_core.observe.services.hashicorp import HASHICORP
+from raft_core.observe.services.labels import SOURCE, Labels, name_group, read_labels
 from raft_core.observe.services.message import RATINGS, Message, Values, find_messages, gravity
+from raft_core.observe.services.wrapping import MAX_LENGTH, unwrap
 
 LIBRARIES: Final = (TIKV, ETCD, HASHICORP)
-MAX_LENGTH: Final = 2_000
-_TIME: Final = re.compile(
-    r"\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z| ?[+-]\d\d:?\d\d)?"
-    r"|(?:[A-Z][a-z]{2} [ \d]?\d )?\b\d\d:\d\d:\d\d(?:\.\d+)?"
-)
-_LEADING_TIME: Final = re.compile(rf'(?:raft ?|\[|time=")?({_TIME.pattern})[\]":]?\s*')
+MAX_PREFIX: Final = 150
+_PROCESS_ID: Final = re.compile(r"\[\d+\]: ")
 _NOTABLE: Final = re.compile(
     r"leader|(?<!s)elect|campaign|quorum|vot(?:e[ds]?|ing)\b|err(?:or|o?\b)|warn|fail|panic|fatal|refus|reject"
     r"|unable|cannot|could not|timed out|corrupt|mismatch|\b[wec] \| |^[wef]\d{4}"
@@ -43,7 +35,8 @@ class ServiceLine:
 
     `source` is its container or file. `message` and `library` are set if the line is recognised, and `cause` if it
     also quotes a known error. `values` has the server and the leader that it states in any case. `server` is the name
-    under which it is shown, or "" if the log does not tell who printed it.
+    under which it is shown, or "" if the log does not tell who printed it. `group` is the Raft group that a usual
+    field names, and `seconds` is the time by which it is sorted.
     """
 
     number: int
@@ -56,24 +49,33 @@ class ServiceLine:
     library: str = ""
     values: Values = field(default_factory=dict)
     server: str = ""
+    prefix: str = ""
+    labels: Labels = field(default_factory=dict)
+    group: str = ""
+    seconds: float = 0
 
     @classmethod
     def parse(cls, number: int, raw: str, file: str) -> "ServiceLine":
         """Parse a line of a file."""
-        source, printed = split_prefix(raw)
-        time, text = _split_time(printed)
-        if not time and (found := _TIME.search(raw[:MAX_LENGTH])):
-            time = found[0]
-        text = text if len(text) <= MAX_LENGTH else f"{text[:MAX_LENGTH]}..."
-        line = cls(number, (source or file)[:MAX_LENGTH], time[:MAX_LENGTH], text, is_fatal(printed))
-        line._recognise()
+        parts = unwrap(raw)
+        text = parts.text
+        line = cls(number, (parts.source or file)[:MAX_LENGTH], parts.time[:MAX_LENGTH], text, parts.is_fatal)
+        start = line._recognise()
         if line.message or _MAY_STATE.search(text):
             for library in LIBRARIES:
                 if line.library in ("", library.name):
                     line.values = library.read_fields(text.replace('\\"', '"')) | line.values
+        removed = _PROCESS_ID.sub(" ", parts.prefixes[:MAX_LENGTH].replace(parts.source, ""))
+        line.prefix = removed + text[:start]
         return line
 
-    def _recognise(self) -> None:
+    def set_labels(self) -> None:
+        """Set `labels` and `group`. `parse` doesn't, because it also runs on logs that aren't a service's."""
+        self.labels = {SOURCE: self.source} | read_labels(self.prefix, self.text, self.values.get("server", ""))
+        self.group = name_group(self.labels)
+
+    def _recognise(self) -> int:
+        """Set the message and its values. Return the length of the text that may be a prefix."""
         # An error is the line's message only if there is no other.
         matches = sorted(find_messages(self.text), key=lambda match: match[0].kind == "error")
         for message, found in matches:
@@ -82,7 +84,8 @@ class ServiceLine:
                     self.message, self.library, self.values = message, library.name, values
                     errors = (other for other, _ in matches if other.kind == "error" and other is not message)
                     self.cause = max(errors, key=lambda error: gravity(error.rating), default=None)
-                    return
+                    return found.start()
+        return MAX_PREFIX
 
     @property
     def kind(self) -> str:
@@ -139,30 +142,16 @@ class ServiceLine:
         return self.values.get("role") == "leader" or "won" in self.values
 
     @property
+    def voters(self) -> set[str]:
+        """The voters that the line lists."""
+        return set(self.values.get("voters", "").replace(",", " ").split())
+
+    @property
+    def servers_named(self) -> frozenset[str]:
+        """The line's own server and all others that it names."""
+        return frozenset({self.server, self.leader, self.values.get("peer", ""), *self.voters} - {""})
+
+    @property
     def leader(self) -> str:
         """The leader that the line names, or ""."""
         return self.server if self.claims_to_lead else self.values.get("leader", "")
-
-
-def _split_time(printed: str) -> tuple[str, str]:
-    """Return the time that the service itself printed, or "", and the rest of the line."""
-    try:
-        fields = json_object(printed) or {}
-    except ValueError:
-        fields = {}
-    key = next((key for key in ("msg", "@message", "message", "MESSAGE") if key in fields), None)
-    if key is None:
-        found = _LEADING_TIME.match(printed)
-        return (found[1], printed[found.end() :]) if found else ("", printed)
-    time = next((fields.pop(name) for name in ("ts", "@timestamp", "time") if name in fields), "")
-    if isinstance(time, float):
-        with suppress(OverflowError, ValueError):
-            time = f"{(datetime.fromisoformat('1970-01-01') + timedelta(seconds=time)).isoformat()}Z"
-    message = printed[: printed.find('{"')] + _plain(fields.pop(key))
-    text = " ".join([message, *[f"{_plain(name)}={_plain(value)}" for name, value in fields.items()]])
-    return _plain(time), text
-
-
-def _plain(value: object) -> str:
-    # JSON can have half of a surrogate pair, which cannot be written as UTF-8.
-    return value.encode(errors="replace").decode() if isinstance(value, str) else json.dumps(value)

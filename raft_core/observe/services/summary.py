@@ -6,7 +6,8 @@ from dataclasses import dataclass
 from textwrap import shorten
 from typing import Final
 
-from raft_core.observe.services.cluster import ServiceLog, voters_in
+from raft_core.observe.services.cluster import OTHER_LINES, ServiceLog
+from raft_core.observe.services.contradictions import GroupEvidence, find_contradictions, impossible_steps
 from raft_core.observe.services.line import ServiceLine
 from raft_core.observe.services.opening import describe, leader_lines
 
@@ -49,14 +50,18 @@ class Summary:
         self.opening = describe(log)
         self.findings: list[str] = []
         self.notes: list[str] = []
+        self._doubts: list[str] = []
         compared = self._compare()
+        self.opening += [f"{doubt}." for doubt in self._doubts[:1]]
+        self.notes += self._doubts[1:MAX_EVENTS]
         checked = f"{compared:,} lines about the leader or a vote of a term were compared, and "
-        checked += "some contradict each other" if self.findings else "agree"
+        unclear = "some differ, but it is ambiguous which servers and Raft groups they belong to"
+        checked += "some contradict each other" if self.findings else unclear if self._doubts else "agree"
         checked = f"{checked}. Nothing else was checked" if compared else "no property could be checked"
         count, known = len(log.lines), sum(line.message is not None for line in log.lines)
         self.result = f"{log.form}, {count:,} {'line' if count == 1 else 'lines'}, {known:,} recognised: {checked}"
         servers = log.by_server
-        voters = set(log.members).union(*map(voters_in, log.lines))
+        voters = set(log.members).union(*[line.voters for line in log.lines])
         if (missing := voters - servers.keys()) and (log.members or missing != voters):
             self.notes.append(f"no line is known to come from {', '.join(sorted(missing))}")
         self.notes += filter(None, (_unanswered(log, lines) for name, lines in servers.items() if name))
@@ -86,35 +91,30 @@ class Summary:
 
     def _compare(self) -> int:
         """Find two leaders of a term and two votes of a server in it. Return how many lines could have disagreed."""
-        first: dict[tuple[str, str], dict[str, ServiceLine]] = {}
-        roles: dict[str, ServiceLine] = {}
-        claims: dict[tuple[str, str], list[ServiceLine]] = {}
-        for line in self._log.lines:
-            if not (line.server and (term := line.values.get("term"))):
-                continue
-            place = self._log.files.place(line.number)
-            if line.kind == "role":
-                before, roles[line.server] = roles.get(line.server, line), line
-                if int(term) < int(before.values["term"]):
-                    # A cluster that is set up again uses its terms a second time.
-                    earlier = f"term {before.values['term']} ({self._log.cite(before)})"
-                    self.notes.append(f"{place}: {line.server} prints term {term} after {earlier}. Checking ends here")
-                    break
-            voter, chosen = (line.server, line.values["peer"]) if line.kind == "vote" else ("", line.leader)
-            if chosen:
-                claims.setdefault((voter, term), []).append(line)
-                choices = first.setdefault((voter, term), {})
-                if choices.setdefault(chosen, line) is line and len(choices) == 2:
-                    other, stated = next(iter(choices.items()))
-                    says = f"election_safety: {other} and {chosen} both lead"
-                    says = f"one_vote_per_term: {voter} voted for {other} and {chosen} in" if voter else says
-                    self.findings.append(f"{place}: {says} term {term}. See also {self._log.cite(stated)}.")
-        return sum(len(lines) for lines in claims.values() if _could_disagree(lines))
-
-
-def _could_disagree(lines: Sequence[ServiceLine]) -> bool:
-    """Return whether lines about one leader or vote test each other. A leader that repeats its own name does not."""
-    return len(lines) > 1 and not all(line.server == line.leader == lines[0].server for line in lines)
+        log, lines = self._log, self._log.lines
+        doubt = "these lines may belong to different Raft groups" if OTHER_LINES in log.title else ""
+        if step := next(impossible_steps(lines), None):
+            before, line = step
+            term, earlier = int(line.values["term"]), int(before.values["term"])
+            says = f"{log.files.place(line.number)}: {line.server} prints term {term}"
+            if term < earlier and term <= 1:
+                # A cluster that is set up again uses its terms a second time.
+                self.notes.append(f"{says} after term {earlier} ({log.cite(before)}). Checking ends here")
+                lines = lines[: lines.index(line)]
+            else:
+                doubt = "the log may mix several Raft groups, or a server's data was replaced"
+                self.notes.append(f"{says} in a line that can't follow {log.cite(before)}, so {doubt}")
+        contradictions, compared = find_contradictions(lines)
+        evidence = GroupEvidence(lines if contradictions else [], log.members)
+        for each in contradictions:
+            place, other = log.files.place(each.second.number), log.cite(each.first)
+            if reason := doubt or evidence.find_doubt(each):
+                suggestion = f"Ambiguous: {place} suggests that {each} (see also {other})"
+                self._doubts.append(f"{suggestion}. That isn't counted as a violation: {reason}")
+            else:
+                name = "one_vote_per_term" if each.voter else "election_safety"
+                self.findings.append(f"{place}: {name}: {each}. See also {other}.")
+        return compared
 
 
 def _unanswered(log: ServiceLog, lines: Sequence[ServiceLine]) -> str:

@@ -22,6 +22,7 @@ from raft_core.sim.intervention import (
     ChangeMembership,
     Crash,
     CutLink,
+    ForceNewCluster,
     HealEverything,
     HealLink,
     Isolate,
@@ -67,7 +68,8 @@ def find_stop(history: History, server: ServerId, position: int) -> list[CausalM
 
     if not is_stopped(history.world(position)):
         return []
-    return [action_at(history, history.find_action((Crash, Pause), is_stopped, position), server)]
+    removal = history.find_action((ChangeMembership, ForceNewCluster), lambda each: server in each.shutdowns, position)
+    return [action_at(history, max(removal, history.find_action((Crash, Pause), is_stopped, position)), server)]
 
 
 def find_stopped_disk(history: History, server: ServerId, position: int) -> list[CausalMoment]:

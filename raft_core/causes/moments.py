@@ -29,7 +29,7 @@ from raft_core.sim.intervention import (
     Partition,
     TransferLeadership,
 )
-from raft_core.sim.step import Step
+from raft_core.sim.step import AFTER_REMOVAL, Step
 from raft_core.units import format_range
 from raft_core.variant import find
 
@@ -54,6 +54,8 @@ def action_at(history: History, position: int, *servers: ServerId) -> CausalMome
     if position == 0:
         return moment_at(history, 0, Moments.set_up(), *servers, kind="setting")
     step = history.step(position)
+    if step.cause.who == AFTER_REMOVAL:
+        return action_at(history, step.cause.position, *servers)
     links = [event for event in step.events if isinstance(event, (LinkCut, LinkHealed, LinkChanged))]
     # The servers with the most changed links are the smaller side of a partition, and come first.
     ends = Counter(server for link in links for server in (link.source, link.target))

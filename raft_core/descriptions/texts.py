@@ -61,6 +61,7 @@ class Events(Texts):
 
     added = Text("{server} was added without any data.")
     crashed = Text("{server} crashed.")
+    shut_down = Text("{server} was shut down, because its removal is committed.")
     crashed_and_lost = Text("{server} crashed and lost {lost_entries:entry|entries} not yet on disk.")
     restarted = Text("{server} restarted from its disk.")
     paused = Text("{server} was paused.")

@@ -45,9 +45,9 @@ from raft_core.protocol.reads import ReadRequest, on_read
 from raft_core.protocol.snapshots import take_snapshot
 from raft_core.role import NEVER
 from raft_core.sim import chance
-from raft_core.sim.intervention.servers import stop
 from raft_core.sim.server import Server
 from raft_core.sim.starting import on_restart, on_start, start_timers
+from raft_core.sim.step import stop
 from raft_core.sim.world import WRITE, ExternalCluster, World
 
 MAX_FIRINGS: Final = 2_000

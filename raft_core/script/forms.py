@@ -236,6 +236,20 @@ def _asked(words: Arguments) -> ServerId:
     return read.server(options["to"]) if "to" in options else NOBODY
 
 
+def _shuts_down(options: dict[str, Word]) -> bool:
+    return "then" in options and bool(read.one_of(options["then"], ("shutdown",), WordKinds.after_removal()))
+
+
+def _removal_options(words: Arguments) -> tuple[ServerId, bool]:
+    """Parse the optional `to=S1` and `then=shutdown`."""
+    options = words.options(("to", "then"))
+    return read.server(options["to"]) if "to" in options else NOBODY, _shuts_down(options)
+
+
+def _force(words: Arguments) -> Intervention:
+    return ForceNewCluster(_server(words), _shuts_down(words.options(("then",))))
+
+
 def _add(words: Arguments) -> Intervention:
     server = _server(words)
     options = words.options(("as", "to"))
@@ -252,7 +266,7 @@ def _reconfigure(words: Arguments) -> Intervention:
         if server in servers:
             raise ScriptError(word.place, shown(word.raw), Expected.every_server_once())
         servers.append(server)
-    return reconfigure(tuple(servers), _asked(words))
+    return reconfigure(tuple(servers), *_removal_options(words))
 
 
 FORMS: Final = (
@@ -281,9 +295,11 @@ FORMS: Final = (
     DirectiveSyntax("snapshot", "S1", lambda words: TakeSnapshot(_server(words))),
     DirectiveSyntax("add", "S4 [as=learner] [to=S1]", _add),
     DirectiveSyntax("promote", "S4 [to=S1]", lambda words: promote(_server(words), _asked(words))),
-    DirectiveSyntax("remove", "S1 [to=S1]", lambda words: remove(_server(words), _asked(words))),
-    DirectiveSyntax("reconfigure", "S1 S2 S4 [to=S1]", _reconfigure),
-    DirectiveSyntax("force", "S1", lambda words: ForceNewCluster(_server(words))),
+    DirectiveSyntax(
+        "remove", "S1 [to=S1] [then=shutdown]", lambda words: remove(_server(words), *_removal_options(words))
+    ),
+    DirectiveSyntax("reconfigure", "S1 S2 S4 [to=S1] [then=shutdown]", _reconfigure),
+    DirectiveSyntax("force", "S1 [then=shutdown]", _force),
     DirectiveSyntax("transfer", "S2 [to=S1]", lambda words: TransferLeadership(_server(words), _asked(words))),
     DirectiveSyntax("set", "loss=10% ...", _set),
 )

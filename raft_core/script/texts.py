@@ -129,6 +129,7 @@ class WordKinds(Texts):
     disk_state = Text("state of a disk")
     message_type = Text("type of message")
     member = Text("kind of member")
+    after_removal = Text("action after a removal")
     retry = Text("value of retry")
     server = Text("server of this cluster")
     server_key = Text("key of a server")

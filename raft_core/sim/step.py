@@ -4,18 +4,18 @@ from dataclasses import dataclass
 from heapq import heappop
 from typing import Final, Protocol
 
-from raft_core.event import Event, MessageDelivered, MessageDropped, MessageWaiting
+from raft_core.event import Event, MessageDelivered, MessageDropped, MessageWaiting, ServerCrashed
 from raft_core.ids import NOBODY, SERVER_NAMES, ServerId
 from raft_core.node import Write
 from raft_core.protocol.dispatch import receive
-from raft_core.protocol.durability import on_write_completed
+from raft_core.protocol.durability import on_write_completed, restarted
 from raft_core.protocol.leadership import on_heartbeat_timer, on_leader_timer
 from raft_core.protocol.pre_votes import on_election_by_hand, on_election_timer
 from raft_core.role import LEADER, NEVER, Leader
 from raft_core.sim.clients import deliver_answers, deliver_request, on_client_timer
 from raft_core.sim.load import on_load_timer
 from raft_core.sim.server import Flight, Server
-from raft_core.sim.world import CLIENT, LOAD, MESSAGE, TIMER, WRITE, Happening, World
+from raft_core.sim.world import CLIENT, LOAD, MESSAGE, SHUTDOWN, TIMER, WRITE, Happening, World, is_write_of
 
 CAUSE_KINDS: Final = ("start", "message", "timer", "write", "client", "intervention")
 START: Final = 0
@@ -24,6 +24,8 @@ BY_TIMER: Final = 2
 BY_WRITE: Final = 3
 BY_CLIENT: Final = 4
 BY_INTERVENTION: Final = 5
+AFTER_REMOVAL: Final = "shutdown"
+"""The author of a crash that `then=shutdown` has caused. Only the request is recorded, and not this crash."""
 
 
 class HasDirective(Protocol):
@@ -32,6 +34,18 @@ class HasDirective(Protocol):
     @property
     def directive(self) -> str:
         """The intervention as a line of Raft script."""
+
+
+@dataclass(slots=True, frozen=True)
+class Shutdown:
+    """The crash of a server whose removal has been committed."""
+
+    server: ServerId
+
+    @property
+    def directive(self) -> str:
+        """The line of Raft script that has the same effect."""
+        return f"crash {SERVER_NAMES[self.server]}"
 
 
 @dataclass(slots=True, eq=False)
@@ -151,6 +165,11 @@ def _carry_out(world: World, happening: Happening) -> Step:
     elif kind == LOAD:
         cause = Cause(BY_CLIENT, NOBODY, 0, timer="load")
         on_load_timer(world)
+    elif kind == SHUTDOWN and isinstance(what, int):
+        cause = Cause(BY_INTERVENTION, NOBODY, what, intervention=Shutdown(who), who=AFTER_REMOVAL)
+        world.shutdowns = {server: at for server, at in world.shutdowns.items() if server != who}
+        if world.server(who).up:
+            stop(world, who)
     else:
         raise TypeError(f"unknown happening of kind {kind}")
     return finish(world, cause)
@@ -199,6 +218,21 @@ def release_inputs(world: World, server: ServerId) -> None:
     # A client that has retried meanwhile is in the queue several times.
     for name in dict.fromkeys(requests) if world.settings.blocking_disk else requests:
         deliver_request(world, machine, name)
+
+
+def stop(world: World, stopped: ServerId) -> None:
+    """Stop a server's process, discarding its volatile state and pending writes."""
+    server = world.own(stopped)
+    lost = max(0, server.node.log.last_index - server.node.durable_index)
+    world.unschedule(lambda happening: not is_write_of(happening, stopped))
+    world.alarms[stopped] = NEVER
+    server.up = False
+    server.paused = False
+    server.mailbox, server.requests, server.finished = (), (), ()
+    server.node = restarted(server.node, world.rules, world.listener)
+    if server.external is not None:
+        server.external = server.external.stopped()
+    world.events.append(ServerCrashed(stopped, lost))
 
 
 def expire(world: World, server: ServerId) -> Cause:

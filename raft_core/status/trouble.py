@@ -127,6 +127,7 @@ def find_unaware(world: World, removed: list[ServerId], availability: Availabili
         for node in nodes
         if node.configuration.is_voter(node.id)
         and not isinstance(node.role, Leader)
+        and node.id not in world.shutdowns
         and any(node.configuration.is_voter(one) and not world.network.is_cut(node.id, one) for one in members)
     ]
     if not unaware:

@@ -16,7 +16,7 @@ from raft_core.event import Event
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.messages import AppendEntries, InstallSnapshot, Message
 from raft_core.phrase import Phrase, Text, Texts
-from raft_core.sim.step import BY_CLIENT, BY_INTERVENTION, BY_TIMER, BY_WRITE, START, Step
+from raft_core.sim.step import AFTER_REMOVAL, BY_CLIENT, BY_INTERVENTION, BY_TIMER, BY_WRITE, START, Step
 from raft_core.sim.world import World
 from raft_core.status.model import WrongAnswer, is_reported_stale
 
@@ -31,6 +31,7 @@ class Steps(Texts):
     sent_after_write = Text("{source} finished writing to disk and sent its {message} to {to}.")
     answers = Text("{source} received {sender}'s {request} and answered with {message}.")
     sent_on_request = Text("{source} received {sender}'s {request} and sent {message} to {to}.")
+    after_removal = Text("The request to change the members also asked for this shutdown.")
     by_hand = Text("This was done by hand: {directive}.")
     delivered = Text("You delivered {source}'s {message} to {target}.")
     is_stopped = Text("{server} is stopped.")
@@ -75,6 +76,8 @@ def event_text(step: Step, event: Event) -> Text | None:
     """Return the text that describes one of a step's events, or None if its type has none."""
     if isinstance(event, happened.CommitAdvanced) and not _is_request(step):
         return Events.committed
+    if isinstance(event, happened.ServerCrashed) and step.cause.who == AFTER_REMOVAL:
+        return Events.shut_down
     telling = TABLE.get(type(event))
     return text_for(telling.sentence, event) if telling is not None else None
 
@@ -165,6 +168,8 @@ def cause_sentence(step: Step) -> str:
         # The lab's buttons have other words for these than a script has.
         if cause.directive.startswith(("client ", "set variant=")):
             return Moments.by_hand()
+        if cause.who == AFTER_REMOVAL:
+            return Steps.after_removal()
         if flight is None or not cause.directive.startswith("deliver "):
             return Steps.by_hand(cause.directive)
         source, target = server_name(flight.message.source), server_name(flight.message.target)

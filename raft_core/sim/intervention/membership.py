@@ -33,6 +33,7 @@ CLAUSE_REFUSALS: Final = {
     "voter": "not_a_voter",
 }
 """The name of the refusal rule for each failing clause."""
+THEN_SHUTDOWN: Final = " then=shutdown"
 
 
 @dataclass(slots=True, frozen=True)
@@ -70,10 +71,11 @@ class ForceNewCluster(Intervention):
     """
 
     server: ServerId
+    shuts_down: bool = False
 
     @property
     def directive(self) -> str:
-        return f"force {SERVER_NAMES[self.server]}"
+        return f"force {SERVER_NAMES[self.server]}{THEN_SHUTDOWN if self.shuts_down else ''}"
 
     def refusal(self, world: World) -> Refusal | None:
         refusal = missing_server(world, self.server) or not_running(world, self.server)
@@ -86,6 +88,8 @@ class ForceNewCluster(Intervention):
         return None
 
     def carry_out(self, world: World) -> None:
+        others = [server.id for server in world.members() if server.id != self.server]
+        _plan_shutdowns(world, others if self.shuts_down else [])
         world.react(self.server, on_force, None)
 
 
@@ -121,10 +125,11 @@ class _AskedOfLeader(Intervention):
 
 @dataclass(slots=True, frozen=True)
 class ChangeMembership(_AskedOfLeader):
-    """Request a configuration change (dissertation 4.1, 4.3)."""
+    """Request a configuration change (dissertation 4.1, 4.3). With `then=shutdown`, stop the servers it removes."""
 
     change: Change
     to: ServerId = NOBODY
+    shuts_down: bool = False
 
     @property
     def asked(self) -> ServerId:
@@ -135,7 +140,7 @@ class ChangeMembership(_AskedOfLeader):
         names = " ".join(SERVER_NAMES[server] for server in self.change.servers)
         if self.change.verb == ADD_LEARNER:
             return f"add {names} as=learner{self.suffix}"
-        return f"{self.change.verb} {names}{self.suffix}"
+        return f"{self.change.verb} {names}{self.suffix}{THEN_SHUTDOWN if self.shuts_down else ''}"
 
     def refusal(self, world: World) -> Refusal | None:
         missing = self.missing(world)
@@ -157,6 +162,9 @@ class ChangeMembership(_AskedOfLeader):
         for server in self.change.servers:
             if world.servers[server] is None:
                 create(world, server)
+        before = world.server(asked).node.configuration
+        removed = [server for server in before.members if server not in self.change.applied_to(before).members]
+        _plan_shutdowns(world, removed if self.shuts_down else [])
         world.react(asked, on_change, self.change)
 
 
@@ -213,6 +221,11 @@ def judged(
     return Refusal(CLAUSE_REFUSALS[deciding.name], deciding.says, deciding.citation)
 
 
+def _plan_shutdowns(world: World, servers: list[ServerId]) -> None:
+    """Have servers stopped once their removal is committed, instead of those of an earlier change that has failed."""
+    world.shutdowns = dict.fromkeys(servers, world.position)
+
+
 def _invalid_change(node: Node, change: Change) -> Refusal | None:
     """Return a refusal if the change promotes a non-learner or removes a non-member."""
     configuration, names = node.configuration, SERVER_NAMES
@@ -252,11 +265,11 @@ def promote(server: ServerId, to: ServerId = NOBODY) -> ChangeMembership:
     return ChangeMembership(Change(PROMOTE, (server,)), to)
 
 
-def remove(server: ServerId, to: ServerId = NOBODY) -> ChangeMembership:
+def remove(server: ServerId, to: ServerId = NOBODY, shuts_down: bool = False) -> ChangeMembership:
     """Return the intervention for `remove S1`."""
-    return ChangeMembership(Change(REMOVE, (server,)), to)
+    return ChangeMembership(Change(REMOVE, (server,)), to, shuts_down)
 
 
-def reconfigure(servers: tuple[ServerId, ...], to: ServerId = NOBODY) -> ChangeMembership:
+def reconfigure(servers: tuple[ServerId, ...], to: ServerId = NOBODY, shuts_down: bool = False) -> ChangeMembership:
     """Return the intervention for `reconfigure S1 S2 S4`, which changes the voters through joint consensus."""
-    return ChangeMembership(Change(RECONFIGURE, tuple(sorted(servers))), to)
+    return ChangeMembership(Change(RECONFIGURE, tuple(sorted(servers))), to, shuts_down)

@@ -6,7 +6,6 @@ from raft_core.configuration import Configuration
 from raft_core.event import (
     ClockChanged,
     DiskWiped,
-    ServerCrashed,
     ServerPaused,
     ServerRestarted,
     ServerResumed,
@@ -15,13 +14,13 @@ from raft_core.event import (
 from raft_core.ids import NOBODY, SERVER_NAMES, ServerId
 from raft_core.log import Log
 from raft_core.node import Durable, Node
-from raft_core.protocol.durability import on_write_completed, restarted
+from raft_core.protocol.durability import on_write_completed
 from raft_core.role import LEADER, NEVER
 from raft_core.sim.intervention.base import Intervention, Refusal, missing_server, not_running
 from raft_core.sim.intervention.texts import Refused
 from raft_core.sim.starting import on_restart
-from raft_core.sim.step import Cause, expire, release_inputs
-from raft_core.sim.world import World, is_write_of
+from raft_core.sim.step import Cause, expire, release_inputs, stop
+from raft_core.sim.world import World
 from raft_core.snapshot import Snapshot
 from raft_core.units import format_range
 
@@ -214,21 +213,6 @@ class ChangeElectionTimeout(Intervention):
         world.own(self.server).election_timeout = self.election_timeout
         key = f"{SERVER_NAMES[self.server]}.election_timeout"
         world.events.append(SettingChanged(key, format_range(self.election_timeout)))
-
-
-def stop(world: World, stopped: ServerId) -> None:
-    """Stop a server's process, discarding its volatile state and pending writes."""
-    server = world.own(stopped)
-    lost = max(0, server.node.log.last_index - server.node.durable_index)
-    world.unschedule(lambda happening: not is_write_of(happening, stopped))
-    world.alarms[stopped] = NEVER
-    server.up = False
-    server.paused = False
-    server.mailbox, server.requests, server.finished = (), (), ()
-    server.node = restarted(server.node, world.rules, world.listener)
-    if server.external is not None:
-        server.external = server.external.stopped()
-    world.events.append(ServerCrashed(stopped, lost))
 
 
 def _blocked(world: World, server: ServerId) -> Refusal | None:

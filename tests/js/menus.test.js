@@ -257,22 +257,39 @@ Deno.test("the menu of a move calls an empty AppendEntries a heartbeat", () => {
   assert.match(item.says, /^S5 → S\d Heartbeat, term \d$/);
 });
 
-Deno.test("removing a server that would disrupt the others warns, and offers to shut it down", () => {
+Deno.test("every way of removing a running server offers to shut it down, and does so by default", () => {
   const state = structuredClone(leading);
-  const removal = (/** @type {string} */ id, changes = {}, settings = {}) => {
-    const vm = { ...model({ ...state, settings: { ...state.settings, ...settings } }), role: "control", ...changes };
-    const menu = menuFor({ kind: "server", id }, /** @type {ViewModel} */ (vm));
-    const { script, prompt } = menu?.groups.flat().find(({ key }) => key === "⇧V") ?? {};
+  state.servers.S1.up = false;
+  const free = (changes = {}, settings = {}) => /** @type {ViewModel} */ ({
+    ...model({ ...state, settings: { ...state.settings, ...settings } }),
+    role: "control",
+    ...changes,
+  });
+  const scripts = (/** @type {string} */ id, vm = free(), shortcut = "⇧V") => {
+    const { script, prompt } = menuFor({ kind: "server", id }, vm)?.groups.flat().find(({ key }) => key === shortcut) ??
+      {};
     return prompt && "presets" in prompt ? prompt.presets.map((each) => each.script) : script;
   };
-  state.servers.S1.up = false;
-  assert.deepEqual(removal("S2"), ["remove S2; crash S2", "remove S2"]);
-  assert.deepEqual([removal("S1"), removal("S5")], ["remove S1", "remove S5"]);
-  assert.equal(removal("S2", { lesson: {} }), "remove S2");
-  for (const settings of [{ pre_vote: true }, { leader_stickiness: true }, { timers: "manual" }]) {
-    assert.equal(removal("S2", {}, settings), "remove S2");
+  for (const settings of [{}, { pre_vote: true }, { leader_stickiness: true }, { timers: "manual" }]) {
+    assert.deepEqual(scripts("S2", free({}, settings)), ["remove S2 then=shutdown", "remove S2"]);
   }
-  const list = seatItems({ ...model(state), role: "control" }).at(-1)?.prompt;
+  assert.deepEqual(scripts("S5"), ["remove S5 then=shutdown", "remove S5"]);
+  assert.deepEqual(scripts("S2", free(), "⇧J"), ["force S2 then=shutdown", "force S2"]);
+  assert.deepEqual([scripts("S1"), scripts("S2", free({ lesson: {} }))], ["remove S1", "remove S2"]);
+  assert.equal(completions("remove S2", state)[0].line, "remove S2 then=shutdown");
+  const list = seatItems(free()).at(-1)?.prompt;
   assert.ok(list && "boxes" in list);
-  assert.match(list.result(["S3", "S4", "S5"]).warning ?? "", /crash S2\./);
+  assert.equal(list.result(["S3", "S4", "S5"]).script, "reconfigure S3 S4 S5 then=shutdown");
+  const { script, warning } = list.result(["S3", "S4", "S5"], false);
+  assert.equal(script, "reconfigure S3 S4 S5");
+  assert.match(warning ?? "", /^Nobody tells S2 .* deposes each leader/);
+});
+
+Deno.test("without joint consensus, the menu does not name it, and the old voters keep running by default", () => {
+  const settings = { ...leading.settings, variant: ["changes_many_at_once"] };
+  const item = seatItems({ ...model({ ...leading, settings }), role: "control" }).at(-1);
+  assert.ok(item?.prompt && "boxes" in item.prompt);
+  assert.doesNotMatch(item.says + item.prompt.title + item.prompt.note, /joint/i);
+  const { script, option } = item.prompt.result(["S4", "S5"]);
+  assert.deepEqual([script, option?.isOn], ["reconfigure S4 S5", false]);
 });

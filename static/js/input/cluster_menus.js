@@ -4,15 +4,19 @@
 /** @import { ClusterMenu, ViewModel } from "../types/view.js" */
 /** @import { Checklist, Item, Menu } from "./menus.js" */
 
-import { disruptsIfRemoved, freeNames, leaderToAsk, membershipStatus } from "../raft/members.js";
+import { freeNames, leaderToAsk, membershipStatus } from "../raft/members.js";
 import { isFreePlay } from "../state/view_model.js";
 import { list } from "../words/punctuation.js";
 import { t, tc } from "../words/translate.js";
 import { allowedItems, itemByShortcut } from "./menus.js";
+import { describeLeftRunning, serversToShutDown, shutsDownByDefault, withShutdown } from "./removal.js";
 import { whyNoReconfiguration } from "./server_menu.js";
 
 /** The number of new servers that the list of voters offers at first. Ticking the last one adds another. */
 const NEW_SERVERS = 2;
+
+/** @param {State} state */
+const skipsJointConsensus = ({ settings }) => settings.variant.includes("changes_many_at_once");
 
 /**
  * Return the prompt for the voters of the next configuration (6).
@@ -27,26 +31,27 @@ function voterChecklist(vm, state) {
   const noteOn = (/** @type {string} */ id) =>
     free.includes(id) ? tc("server", "new") : learners.includes(id) ? t("learner") : "";
   return {
-    title: t("Joint consensus"),
-    note: t("Tick the voters. Here new servers count at once. In the paper (6) they first catch up, without a vote."),
+    title: skipsJointConsensus(state) ? t("Change several voters at once") : t("Joint consensus"),
+    note: skipsJointConsensus(state)
+      ? t("Tick the voters. Under the changed rule, they replace the old voters in a single entry.")
+      : t("Tick the voters. Here new servers count at once. In the paper (6) they first catch up, without a vote."),
     ticked: voters,
     boxes(ticked) {
       const count = Math.max(NEW_SERVERS, free.findLastIndex((id) => ticked.includes(id)) + 2);
       return [...ids, ...free.slice(0, count)].map((id) => ({ id, note: noteOn(id) }));
     },
     submit: t("Change the voters"),
-    result(ticked) {
+    result(ticked, shutsDown = shutsDownByDefault(state)) {
       const script = `reconfigure ${ticked.toSorted().join(" ")}`;
       if (ticked.length === 0) return { script, why: t("A cluster needs at least one voter") };
       const isSame = ticked.length === voters.length && voters.every((id) => ticked.includes(id));
       const why = isSame ? t("These are the voters already") : undefined;
-      const unaware = voters.filter((id) => isFreePlay(vm) && !ticked.includes(id) && disruptsIfRemoved(state, id));
-      if (unaware.length === 0) return { script, why };
-      // Stopping them at once could leave the old voters without the majority that the change needs.
-      const warning = t("Once the change is committed, crash {ids}. A removed server that runs deposes each leader.", {
-        ids: list(unaware),
-      });
-      return { script, warning };
+      const running = serversToShutDown(voters.filter((id) => !ticked.includes(id)), vm, state);
+      if (running.length === 0) return { script, why };
+      const says = t("Shut down {ids} once the change is committed", { ids: list(running) });
+      const option = { says, isOn: shutsDown };
+      if (shutsDown) return { script: withShutdown(script), option };
+      return { script, option, warning: describeLeftRunning(running, state) };
     },
   };
 }
@@ -69,7 +74,7 @@ function seatMenu(vm, state) {
   ];
   const joint = {
     icon: "users",
-    says: t("Joint consensus: change several…"),
+    says: skipsJointConsensus(state) ? t("Change several voters at once…") : t("Joint consensus: change several…"),
     key: "J",
     why,
     prompt: voterChecklist(vm, state),

@@ -5,6 +5,7 @@
 
 import { freeNames, membershipStatus } from "../raft/members.js";
 import { t } from "../words/translate.js";
+import { withShutdown } from "./removal.js";
 
 const words = {
   sets: /** @type {[string, string][]} */ ([
@@ -106,12 +107,11 @@ function everyLine(state) {
       add(`transfer ${id}`, t("the leader hands over to {id}", { id }));
     }
     if (standing === "learner") add(`promote ${id}`, t("{id} becomes a voter", { id }));
-    add(
-      standing === "outside" ? `add ${id}` : `remove ${id}`,
-      standing === "outside"
-        ? t("{id} joins as a voter, and counts at once", { id })
-        : t("{id} leaves the cluster", { id }),
-    );
+    if (standing === "outside") add(`add ${id}`, t("{id} joins as a voter, and counts at once", { id }));
+    else {
+      add(withShutdown(`remove ${id}`), t("{id} leaves the cluster, and is then shut down", { id }));
+      add(`remove ${id}`, t("{id} leaves the cluster, and keeps running", { id }));
+    }
   }
   const [free] = freeNames(state);
   if (free) {
@@ -119,8 +119,8 @@ function everyLine(state) {
     add(`add ${free}`, t("{id} joins as a voter, and counts at once", { id: free }));
   }
   add(
-    `reconfigure ${ids.slice(0, -1).join(" ") || ids[0]}`,
-    t("joint consensus to these voters; new ones count at once"),
+    withShutdown(`reconfigure ${ids.slice(0, -1).join(" ") || ids[0]}`),
+    t("change to these voters, and then shut down the others"),
   );
   add("heal", t("every cut link works again"));
   const half = Math.floor(ids.length / 2);

@@ -41,7 +41,12 @@ import { serverMenu } from "./server_menu.js";
  * @property {string[]} ticked the servers that are ticked at first
  * @property {(ticked: string[]) => {id: string, note: string}[]} boxes
  * @property {string} submit the label of the button
- * @property {(ticked: string[]) => {script: string, why?: string, warning?: string}} result
+ * @property {(ticked: string[], isOptionOn?: boolean) => ChecklistResult} result
+ */
+
+/**
+ * The script for the ticked servers. `option` is one more tick box, which only some sets of servers have.
+ * @typedef {{script: string, why?: string, warning?: string, option?: {says: string, isOn: boolean}}} ChecklistResult
  */
 
 /** @typedef {Prompt|Choice|Checklist} AnyPrompt */

@@ -2,10 +2,10 @@
 
 /** @import { Server, State } from "../generated/state.js" */
 /** @import { Request, ViewModel } from "../types/view.js" */
-/** @import { Choice, Item, Menu } from "./menus.js" */
+/** @import { Item, Menu } from "./menus.js" */
 
 import { groupsOf } from "../raft/links.js";
-import { configurationFor, disruptsIfRemoved, leaderToAsk, membershipStatus } from "../raft/members.js";
+import { configurationFor, leaderToAsk, membershipStatus } from "../raft/members.js";
 import { nextValue } from "../raft/outcomes.js";
 import { moveScript } from "../raft/partitions.js";
 import { isRemoved } from "../raft/status.js";
@@ -14,6 +14,7 @@ import { isFreePlay } from "../state/view_model.js";
 import { t } from "../words/translate.js";
 import { isOffered, offersRequests } from "./gestures.js";
 import { freeClient, requestScript } from "./next_request.js";
+import { describeLeftRunning, offerShutdown, serversToShutDown } from "./removal.js";
 import { scriptRange, timePresets } from "./script_times.js";
 
 /**
@@ -230,20 +231,6 @@ function maintenanceItems(id, server, state) {
 }
 
 /**
- * Return the choice for a server that would disrupt the others once it is removed.
- * @param {string} id
- * @returns {Choice}
- */
-const removalChoice = (id) => ({
-  title: t("Remove {id}", { id }),
-  note: t("Nobody tells {id} of its removal. If it keeps running, it will time out and depose each leader.", { id }),
-  presets: [
-    { says: t("Remove it and shut it down"), script: `remove ${id}; crash ${id}` },
-    { says: t("Remove it and leave it running"), script: `remove ${id}` },
-  ],
-});
-
-/**
  * @param {string} id
  * @param {ViewModel} vm
  * @param {State} state
@@ -278,18 +265,31 @@ function membershipItems(id, vm, state) {
     : voters.length === 1 && voters[0] === id
     ? t("{id} is the last voter", { id })
     : undefined;
-  // A lesson may want the learner to discover the disruption.
-  const removal = isFreePlay(vm) && disruptsIfRemoved(state, id)
-    ? { says: t("Remove this server…"), prompt: removalChoice(id) }
-    : { says: t("Remove this server"), script: `remove ${id}` };
+  const removal = {
+    says: t("Remove this server"),
+    title: t("Remove {id}", { id }),
+    script: `remove ${id}`,
+    note: describeLeftRunning([id], state),
+  };
+  const force = {
+    says: t("Force a new cluster"),
+    title: t("Make {id} the only member", { id }),
+    script: `force ${id}`,
+    note: t("Left running, the other servers may continue as a second cluster."),
+  };
+  const others = Object.keys(state.servers).filter((other) => other !== id);
   return [
     own,
-    { icon: "cross", key: "⇧V", ...removal, why: whyStays ?? why },
+    {
+      icon: "cross",
+      key: "⇧V",
+      ...offerShutdown(removal, serversToShutDown([id], vm, state), state),
+      why: whyStays ?? why,
+    },
     {
       icon: "alert",
-      says: t("Force a new cluster"),
       key: "⇧J",
-      script: `force ${id}`,
+      ...offerShutdown(force, serversToShutDown(others, vm, state), state),
       why: whyNotRunning(id, state.servers[id]),
     },
   ];

@@ -83,6 +83,7 @@ function footer(item, tip) {
  * @property {Partial<Item>} [refused] a disabled item that the user has chosen, possibly by its shortcut
  * @property {string} [typed] the script for the value in the prompt's field
  * @property {string[]} [ticked] the servers that are ticked in the prompt, once the user has changed them
+ * @property {boolean} [isOptionOn] the same for the prompt's option
  */
 
 class ActionMenu {
@@ -275,7 +276,7 @@ class ActionMenu {
    */
   #checklist(list, card) {
     const ticked = card.ticked ?? list.ticked;
-    const { script, why, warning } = list.result(ticked);
+    const { script, why, warning, option } = list.result(ticked, card.isOptionOn);
     const toggle = (/** @type {string} */ id) =>
       this.#draw({
         ticked: ticked.includes(id) ? ticked.filter((one) => one !== id) : [...ticked, id],
@@ -289,17 +290,30 @@ class ActionMenu {
         </label>
       `
     );
+    const toggleOption = () => this.#draw({ isOptionOn: !option?.isOn });
+    const optionBox = option && html`
+      <label class="menu-option">
+        <input type="checkbox" .checked="${live(option.isOn)}" @change="${toggleOption}">
+        <span>${option.says}</span>
+      </label>
+    `;
     const submit = (/** @type {Event} */ event) => {
       event.preventDefault();
       if (why) this.#draw({ refused: { why } });
       else this.#run(script);
     };
+    // More boxes or a warning can make the card longer than its place allows.
+    const keepInView = () => {
+      const { node } = this.#popup;
+      if (node.getBoundingClientRect().bottom > innerHeight) placeCard(node, boxOf(card.at));
+    };
     // The popup's keys move between inputs, so the button is one too.
     return html`
       <p class="menu-h"><b>${list.title}</b></p>
       <p class="menu-note">${list.note}</p>
-      <form class="menu-boxes" @submit="${submit}">
+      <form class="menu-boxes" @submit="${submit}" @change="${keepInView}">
         ${boxes}
+        ${optionBox}
         <input type="submit" class="btn primary" value="${list.submit}" aria-disabled="${why ? "true" : null}">
       </form>
       <div role="status">

@@ -45,7 +45,7 @@ def test_the_classic_experiments_take_a_few_presses(touch: bool, new_context: Ne
     expect(voters.get_by_role("button", name="Change the voters")).to_be_disabled()
     for name in ("S1", "S6 new", "S7 new"):
         stage.press(voters.get_by_role("checkbox", name=name))
-    expect(voters.get_by_role("status")).to_have_text("reconfigure S2 S3 S4 S5 S6 S7")
+    expect(voters.get_by_role("status")).to_have_text("reconfigure S2 S3 S4 S5 S6 S7 then=shutdown")
     if touch:
         stage.press(voters.get_by_role("button", name="Change the voters"))
     else:

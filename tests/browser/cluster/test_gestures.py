@@ -62,7 +62,8 @@ def test_each_action_takes_two_presses_or_one_drag(touch: bool, new_context: New
     expect(stage.seat).to_have_text("Change in progress")
     lab.page.keyboard.press("Space")
     expect(stage.seat).to_have_text("Add a server")
-    stage.act("S4", "Remove this server")
+    stage.act("S4", "Remove this server…")
+    stage.choose("Leave S4 running")
     expect(lab.stage.locator('[data-server="S4"] .lrole')).to_have_text("Removed")
 
 
@@ -126,7 +127,10 @@ def test_each_action_works_with_the_keyboard_alone(page: Page, server: Server) -
     tab_to("S6, ")
     page.keyboard.press("Space")
     expect(stage.seat).to_have_text("Add a server")
-    choose("Remove this server")
+    choose("Remove this server…")
+    expect(stage.item("Shut down S6 once the change is committed")).to_be_focused()
+    page.keyboard.press("ArrowDown")
+    page.keyboard.press("Enter")
     expect_role(lab, "S6", ".*not a member")
 
 
@@ -181,7 +185,8 @@ def test_a_refusal_appears_beside_what_was_clicked(page: Page, server: Server) -
     lab = Lab(page).enter(server.url, "cluster S1 S2 S3 timers=manual latency=100ms\ntimeout S1\nrun 220ms\n")
     stage = Stage(lab)
     # The new leader has not committed an entry of its term yet, which only the engine knows to be a reason.
-    stage.act("S2", "Remove this server")
+    stage.act("S2", "Remove this server…")
+    stage.choose("Shut down S2 once the change is committed")
     notice = lab.notices.get_by_role("listitem")
     expect(notice).to_contain_text("a new leader must commit an entry first")
     (x, y), box = centre(lab.server("S2")), notice.bounding_box()

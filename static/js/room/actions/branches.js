@@ -10,12 +10,12 @@ import { pause, seek } from "./playback.js";
 import { fork, switchBranch } from "./requests.js";
 
 /**
- * Return the position of the last intervention on a branch.
+ * Return the position of the last intervention on a branch. A shutdown is undone with the removal that asked for it.
  * @param {import("../../state/store.js").Store} store
  * @param {string} branch
  */
 export const lastIntervention = (store, branch) =>
-  store.stepsOf(branch).findLast(({ cause }) => cause.kind === "intervention")?.position;
+  store.stepsOf(branch).findLast(({ cause }) => cause.kind === "intervention" && cause.who !== "shutdown")?.position;
 
 /**
  * Undo the last intervention, even if time has passed since. Its results remain on the old branch.

@@ -3,6 +3,8 @@
 import assert from "node:assert/strict";
 import { needsVoters } from "../../static/js/state/layout.js";
 import { spaced } from "../../static/js/raft/commands.js";
+import { setCommitted } from "../../static/js/raft/committed.js";
+import { changeInProgress } from "../../static/js/raft/members.js";
 import { spell } from "../../static/js/views/logs/spelling.js";
 import { describeMark } from "../../static/js/views/logs/voter_marks.js";
 import { voterTable } from "../../static/js/views/logs/voters_model.js";
@@ -77,56 +79,82 @@ function tableOf(state, more = {}) {
 const SIGNS = { counted: "✓", refused: "✕", waiting: "?", voter: "v", learner: "l" };
 
 /**
- * Return each column as one line, with a sign for each server from S1 to S5.
+ * Return each group of voters as one line, with a sign for each server from S1 to S5.
  * @param {State} state
  * @param {object} [more]
  */
 const lines = (state, more) =>
-  tableOf(state, more).columns.map(({ title, marks, count, verdict }) =>
-    `${title} ${ids("12345").map((id) => SIGNS[marks[id]] ?? "-").join("")} ${count} ${verdict}`.trim()
+  tableOf(state, more).columns.flatMap(({ name, groups }) =>
+    groups.map(({ label, marks, count, verdict }) =>
+      [name, label, ids("12345").map((id) => SIGNS[marks[id]] ?? "-").join(""), count, verdict].filter(Boolean).join(
+        " ",
+      )
+    )
   );
+
+/**
+ * Return each column's index and users.
+ * @param {State} state
+ * @param {object} [more]
+ */
+const usersOf = (state, more) => tableOf(state, more).columns.map(({ entry, users }) => `${entry?.index}: ${users}`);
 
 const waiting = () => cluster(using(OLD, JOINT), { S1: leading(2, "24") });
 
 Deno.test("one configuration has a column only with a learner, or if the members are a subject", () => {
-  assert.deepEqual(lines(cluster(using(OLD))), []);
-  assert.deepEqual(lines(cluster(using(OLD)), { pinned: ["members"] }), ["Voters vvv-- 3 voters needs 2"]);
+  assert.deepEqual(lines(cluster({ ...using(OLD), commit_index: 1 })), []);
+  assert.deepEqual(lines(cluster(using(OLD)), { pinned: ["members"] }), ["config vvv-- 3 voters needs 2"]);
   const learning = cluster(using(members("123", "", "4")), { S1: leading(1, "4") });
-  assert.deepEqual(lines(learning), ["Voters ✓??l- 1 of 3 1 short"]);
+  assert.deepEqual(lines(learning), ["config ✓??l- 1 of 3 1 short"]);
 });
 
 Deno.test("a joint configuration ticks the copies that the leader has counted, not all that exist", () => {
-  assert.deepEqual(lines(waiting()), ["Old voters ✓✓?-- 2 of 3 enough", "New voters --?✓? 1 of 3 1 short"]);
-  const { headings, columns: [old] } = tableOf(waiting());
+  assert.deepEqual(lines(waiting()), ["joint old ✓✓?-- 2 of 3 enough", "joint new --?✓? 1 of 3 1 short"]);
+  const { headings, columns: [joint] } = tableOf(waiting());
   assert.deepEqual(headings, [{ term: 1, text: "Copies of entry 2 counted by S1" }]);
-  assert.deepEqual(ids("234").map((id) => describeMark(old, id)), [
-    "Old voters: counted by S1",
-    "Old voters: not yet counted by S1",
-    "Old voters: not one of them",
+  assert.deepEqual(ids("234").map((id) => describeMark(joint, joint.groups[0], id)), [
+    "joint old: counted by S1",
+    "joint old: not yet counted by S1",
+    "joint old: not one of them",
   ]);
 });
 
 Deno.test("a candidate's columns have the votes that were granted and refused", () => {
   const votes = { granted: ids("23"), refused: ids("4") };
   const state = cluster(using(OLD, JOINT), { S2: { role: "candidate", term: 2, voted_for: "S2", votes } });
-  assert.deepEqual(lines(state), ["Old voters ?✓✓-- 2 of 3 enough", "New voters --✓✕? 1 of 3 1 short"]);
+  assert.deepEqual(lines(state), ["joint old ?✓✓-- 2 of 3 enough", "joint new --✓✕? 1 of 3 1 short"]);
   assert.equal(tableOf(state).headings[0].text, "Votes counted by S2");
 });
 
 Deno.test("without a leader or a candidate, the columns say who the voters are", () => {
   const state = cluster(using(OLD, JOINT));
-  assert.deepEqual(lines(state), ["Old voters vvv-- 3 voters needs 2", "New voters --vvv 3 voters needs 2"]);
+  assert.deepEqual(lines(state), ["joint old vvv-- 3 voters needs 2", "joint new --vvv 3 voters needs 2"]);
   assert.deepEqual(tableOf(state).headings, []);
 });
 
-Deno.test("the voters that only followers still use are on the left, and a note names those followers", () => {
+Deno.test("the voters that only followers still use are on the left, with their users", () => {
   const grown = using(OLD, members("1234"));
   const state = cluster(grown, { S1: leading(2, "4"), S2: using(OLD), S3: using(OLD) });
-  assert.deepEqual(lines(state), ["Old voters vvv-- 3 voters no count", "New voters ✓??✓- 2 of 4 1 short"]);
-  assert.deepEqual(tableOf(state).notes, [
-    "For S1, S4 and S5, only the new voters count.",
-    "For S2 and S3, only the old voters count.",
-  ]);
+  assert.deepEqual(lines(state), ["config vvv-- 3 voters needs 2", "+S4 ✓??✓- 2 of 4 1 short"]);
+  assert.deepEqual(usersOf(state), ["1: S2,S3", "2: S1,S4,S5"]);
+  assert.deepEqual(tableOf(state).notes, []);
+});
+
+Deno.test("candidates with the same configuration share its column", () => {
+  const standing = { ...using(OLD, JOINT), role: /** @type {const} */ ("candidate"), term: 2 };
+  const state = cluster(using(OLD, JOINT, NEW), { S1: standing, S2: standing });
+  assert.deepEqual(usersOf(state), ["2: S1,S2", "3: S3,S4,S5"]);
+  assert.deepEqual(tableOf(state).columns.map(({ name }) => name), ["joint", "C-new"]);
+});
+
+Deno.test("a change is in progress until its last entry is committed, also while nobody leads", () => {
+  const leaderless = (/** @type {Partial<Server>} */ newest) => cluster(using(OLD, JOINT), { S3: newest });
+  assert.deepEqual(changeInProgress(leaderless({})), { added: ids("45"), removed: ids("12") });
+  const state = leaderless(using(OLD, JOINT, NEW));
+  assert.ok(changeInProgress(state));
+  assert.equal(changeInProgress(leaderless({ ...using(OLD, JOINT, NEW), commit_index: 3 })), null);
+  setCommitted(state, { index: 3, entries: state.servers.S3.log.entries, repeats: {}, configuration: OLD });
+  assert.equal(changeInProgress(state), null);
 });
 
 Deno.test("two leaders that disagree each have a column, the older configuration first", () => {
@@ -135,7 +163,7 @@ Deno.test("two leaders that disagree each have a column, the older configuration
     S2: using(OLD),
     S3: { ...using(OLD), ...leading(1, "2"), commit_index: 1, term: 2 },
   });
-  assert.deepEqual(lines(state), ["S3’s voters ?✓✓-- 2 of 3 enough", "S1’s voters ✓??✓✓ 3 of 5 enough"]);
+  assert.deepEqual(lines(state), ["config ?✓✓-- 2 of 3 enough", "C-new ✓??✓✓ 3 of 5 enough"]);
 });
 
 Deno.test("a note names the voters that keep a side from its majority", () => {
@@ -143,19 +171,19 @@ Deno.test("a note names the voters that keep a side from its majority", () => {
   const isLeft = (/** @type {string} */ id) => ids("23").includes(id);
   state.links = state.links.map((link) => ({ ...link, up: isLeft(link.from) === isLeft(link.to) }));
   assert.equal(tableOf(state).notes.at(-1), "S1 cannot reach S2 and S3.");
-  assert.equal(tableOf(state, { awaitsAnswer: true }).notes.length, 2);
+  assert.equal(tableOf(state, { awaitsAnswer: true }).notes.length, 0);
 });
 
 Deno.test("copies of an entry from an old term are never called enough", () => {
   const state = cluster(using(OLD, JOINT), { S1: { ...leading(2, "2345"), term: 3, blocked_entries: 1 } });
-  assert.deepEqual(tableOf(state).columns.map(({ verdict }) => verdict), ["old term", "old term"]);
+  assert.deepEqual(tableOf(state).columns[0].groups.map(({ verdict }) => verdict), ["old term", "old term"]);
 });
 
 Deno.test("an unanswered question hides the verdicts, and an open one hides which configuration counts", () => {
-  assert.deepEqual(lines(waiting(), { awaitsAnswer: true }), ["Old voters ✓✓?-- 2 of 3", "New voters --?✓? 1 of 3"]);
+  assert.deepEqual(lines(waiting(), { awaitsAnswer: true }), ["joint old ✓✓?-- 2 of 3", "joint new --?✓? 1 of 3"]);
   const asking = { awaitsAnswer: true, held: {}, pinned: ["members"] };
   assert.deepEqual(lines(waiting(), asking), []);
-  assert.deepEqual(lines(cluster(using(OLD), { S1: leading(1, "2") }), asking), ["Voters vvv-- 3 voters"]);
+  assert.deepEqual(lines(cluster(using(OLD), { S1: leading(1, "2") }), asking), ["config vvv-- 3 voters"]);
 });
 
 Deno.test("an imported log has only the voters and the counts that it shows", () => {
@@ -163,16 +191,16 @@ Deno.test("an imported log has only the voters and the counts that it shows", ()
     cluster({ ...using(OLD, JOINT), unknown }, { S1: leading(2, "2") });
   assert.deepEqual(lines(state(["members", "quorum"])), []);
   assert.deepEqual(lines(state(["quorum"])), [
-    "Old voters vvv-- 3 voters needs 2",
-    "New voters --vvv 3 voters needs 2",
+    "joint old vvv-- 3 voters needs 2",
+    "joint new --vvv 3 voters needs 2",
   ]);
 });
 
 Deno.test("from a follower's point of view, the columns have its own voters and none of the leader's counts", () => {
   const state = cluster(using(OLD, JOINT, NEW), { S3: leading(3, "4"), S2: { ...using(OLD, JOINT), leader_id: "S3" } });
   assert.deepEqual(lines(stateSeenBy(state, "S2", {}), { viewpoint: "S2" }), [
-    "Old voters vvv-- 3 voters needs 2",
-    "New voters --vvv 3 voters needs 2",
+    "joint old vvv-- 3 voters needs 2",
+    "joint new --vvv 3 voters needs 2",
   ]);
 });
 

@@ -2,6 +2,7 @@
 
 /** @import { Configuration, Entry, Server, State } from "../generated/state.js" */
 
+import { committedEntry, committedIn } from "./committed.js";
 import { groupsOf } from "./links.js";
 import { isRemoved } from "./status.js";
 
@@ -186,21 +187,26 @@ export const differenceOf = (before, now) => ({
 });
 
 /**
- * Return the membership change that the leader has begun and not finished, or null. `added` and `removed` are empty if
- * the previous configuration is not known.
+ * Return the unfinished membership change in the leader's log, or else in the most up-to-date one, or null. `added` and
+ * `removed` are empty if the previous configuration is not known.
  * @param {State} state
  * @param {State|null} [origin] the first known state, whose configuration precedes the first one in a log
  * @returns {{added: string[], removed: string[]}|null}
  */
 export function changeInProgress(state, origin = null) {
-  const [id, leader] = leaderOf(state) ?? [];
-  if (!id || !leader) return null;
-  const { configuration: now, log, commit_index } = leader;
+  const ids = Object.keys(state.servers);
+  const members = ids.filter((one) => !isRemoved(state, one));
+  const id = informedOf(state, members.length > 0 ? members : ids);
+  const { configuration: now, log, commit_index } = state.servers[id];
   if (now.outgoing_voters.length > 0) {
     return { added: without(now.voters, now.outgoing_voters), removed: without(now.outgoing_voters, now.voters) };
   }
   const changes = log.entries.filter(({ kind }) => kind === "configuration");
-  if ((changes.at(-1)?.index ?? 0) <= commit_index) return null;
+  const [last, committed] = [changes.at(-1), committedIn(state)];
+  // A server learns of a commit late, and forgets it in a crash.
+  if (!last || last.index <= commit_index || (committed && committedEntry(committed, last.index)?.term === last.term)) {
+    return null;
+  }
   const first = origin?.position === 0 && log.snapshot.index === 0 ? origin.servers[id]?.configuration : undefined;
   const before = /** @type {Configuration|undefined} */ (changes.at(-2)?.data) ?? first ?? now;
   return differenceOf(before, now);

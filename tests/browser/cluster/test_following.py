@@ -81,7 +81,7 @@ def test_servers_that_disagree_about_the_membership_get_a_column_each(page, serv
     expect(lab.situation).to_contain_text("The servers disagree about the membership.")
     expect(lab.stage.locator('[data-region="S1,S2"]')).to_have_text("No majority for S12 of its 4 voters")
     expect(lab.stage.locator('[data-region="S3,S4,S5"]')).to_have_text("Majority for S33 of its 5 voters")
-    expect(lab.logs.locator(".voter-title")).to_have_text(["S3’s voters", "S1’s voters"])
+    expect(lab.logs.locator(".voter-title")).to_have_text(["Initial", "−S5 index 3"])
     expect(lab.logs.locator(".voter-count")).to_have_text(["3 of 5, enough", "2 of 4, 1 short"])
     expect(page.locator(".voters-notes")).to_contain_text("S1 cannot reach S3 and S4.")
     expect(lab.stage.get_by_text("not a member")).to_have_count(0)
@@ -95,10 +95,9 @@ def test_a_leader_whose_messages_arrive_is_not_said_to_reach_nobody(page, server
     expect(page.locator(".voters-notes")).to_contain_text("S1 gets no replies from S3 and S4.")
 
 
-def test_a_removed_server_names_the_voters_that_it_believes_in(page, server):
-    lab = Lab(page).enter(server.url, "cluster S1 S2 S3 timers=manual; timeout S1; settle; remove S3; settle")
-    lab.view("Members")
-    expect(page.locator(".voters-notes")).to_have_text("S3 still believes that the voters are S1, S2 and S3.")
+def test_a_removed_server_has_a_column_with_the_voters_that_it_believes_in(page, server):
+    Lab(page).enter(server.url, "cluster S1 S2 S3 timers=manual; timeout S1; settle; remove S3; settle")
+    expect(page.locator(".voters-users > .voter-column")).to_have_text(["Initial: S3", "−S3: S1 S2"])
 
 
 def photograph_as_s1(lab, server, script):

@@ -25,7 +25,7 @@ def test_a_round_ends_with_its_rule_on_the_sheet(new_context, server, frames, wi
     player.attack_by_the_solution()
     player.go_to_the_repair()
     if round_.id == "the-change":
-        expect(page.locator(".voter-title")).to_have_text(["S2’s voters", "S1’s voters"])
+        expect(page.locator(".voter-title > b")).to_have_text(["Initial", "C-new"])
         expect(page.locator(".voter-count")).to_contain_text(["2 of 3", "3 of 5"])
         expect(player.lab.stage.get_by_text(re.compile(r"counts (\d|a majority)"))).to_have_count(0)
     wrong = WRONG_RULES.get(round_.id, player.repair.start)

@@ -93,11 +93,11 @@ export function labelWidths(state, [first, last], { least, isFull, measure }) {
 }
 
 /**
- * @param {Space & {columns: number, labels: LabelWidths, size: import("./bar.js").Size, prefersTerms: boolean}} wanted
- * `prefersTerms` leaves the commands out if the logs fit only without them.
+ * @param {Space & {columns: number, labels: LabelWidths, size: import("./bar.js").Size, prefersTerms: boolean,
+ *   hasManyVoters?: boolean}} wanted `prefersTerms` leaves the commands out if the logs fit only without them.
  * @returns {{width: number, look: CellLook}}
  */
-export function cellSize({ room, rowHeight, scale, columns, labels, size, prefersTerms }) {
+export function cellSize({ room, rowHeight, scale, columns, labels, size, prefersTerms, hasManyVoters }) {
   const each = room / (columns - 1 + SPARE_SHARE);
   const framed = (/** @type {number} */ width) => Math.ceil(width * scale + FRAME_PX);
   const narrow = framed(Math.max(labels.command, labels.detail + 2));
@@ -109,7 +109,8 @@ export function cellSize({ room, rowHeight, scale, columns, labels, size, prefer
   if (rowHeight >= TALL_ROW_PX * scale) steps.unshift(["wide", wide + 11], ["wide", wide]);
   const fitting = steps.find(([, width]) => width <= each);
   // Beside several columns of voters, a phone may have no room for even two commands.
-  const isCramped = room < (MIN_COMMANDS + SPARE_SHARE) * framed(MIN_WIDTHS.command);
+  const narrowest = hasManyVoters ? steps[steps.length - 1][1] : framed(MIN_WIDTHS.command);
+  const isCramped = room < (MIN_COMMANDS + SPARE_SHARE) * narrowest;
   const termsOnly = size === "term" || (size === "command" && !fitting && (prefersTerms || isCramped));
   // Cells that show a term of one digit can be narrower, if that keeps the logs whole.
   const tight = labels.detail <= ONE_DIGIT_PX && each >= TIGHT_TERM_PX * scale ? each : Infinity;

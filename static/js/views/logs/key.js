@@ -28,6 +28,7 @@ const SELECTORS = {
 const OTHER_SELECTORS = {
   snapshot: ".snap:not([hidden])",
   earlier: ".cut-off",
+  used: "[data-used]",
   ...Object.fromEntries(
     ["counted", "waiting", "refused", "voter", "learner"].map((mark) => [mark, `[data-mark="${mark}"]`]),
   ),

@@ -140,6 +140,7 @@ class LogMatrix {
       this.#bar.node,
       this.#voters.heading,
       el("div", { class: "mx-box" }, this.#wrap, this.#empty),
+      this.#voters.users,
       this.#voters.notes,
       el("div", { class: "log-map" }, this.#map.node, this.#tail),
       this.#notes,
@@ -258,6 +259,8 @@ class LogMatrix {
   #measure() {
     this.#fit();
     this.#refit();
+    // Logs that have begun to scroll get an overview and more tools, which take their height from the rows.
+    if (this.#wrap.scrollHeight > this.#wrap.clientHeight) this.#fit();
   }
 
   #fit() {
@@ -404,6 +407,7 @@ class LogMatrix {
       columns: this.#columns.count,
       labels: this.#labels,
       size: this.#size,
+      hasManyVoters: this.#voters.groups > 2,
       // The figures of the paper and other given logs are about terms, and must be seen whole.
       prefersTerms: vm.prefersTerms ||
         (vm.lesson !== null

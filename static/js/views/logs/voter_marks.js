@@ -1,6 +1,6 @@
 // A server's mark in a column of voters, for the table of logs and its legend.
 
-/** @import { Mark, VoterColumn } from "./voters_model.js" */
+/** @import { Mark, VoterColumn, VoterGroup } from "./voters_model.js" */
 
 import { html } from "../../page/html.js";
 import { termClass } from "../../page/term_hues.js";
@@ -26,9 +26,10 @@ export const voterMark = (mark, term) =>
 /**
  * Describe a server's place in a column for screen readers.
  * @param {VoterColumn} column
+ * @param {VoterGroup} group
  * @param {string} server
  */
-export function describeMark({ title, owner: id, marks }, server) {
+export function describeMark({ name, owner: id }, { label, marks }, server) {
   const says = {
     counted: t("counted by {id}", { id }),
     refused: t("refused to vote for {id}", { id }),
@@ -36,5 +37,5 @@ export function describeMark({ title, owner: id, marks }, server) {
     voter: MARK_TEXTS.voter,
     learner: t("a learner, not a voter"),
   }[marks[server]];
-  return t("{name}: {count}", { name: title, count: says ?? t("not one of them") });
+  return t("{name}: {count}", { name: `${name} ${label}`.trim(), count: says ?? t("not one of them") });
 }

@@ -1,17 +1,12 @@
-// The columns of voters in the table of logs: whose votes and copies count, and which of them have been counted.
+// The columns of configurations in the table of logs: who uses each one, who votes in it, and who has been counted.
 // The engine supplies each server's voters and quorum sizes (`raft_core/trace/quorums.py`).
 
 /** @import { Circle, Question } from "../../raft/quorum.js" */
-/** @import { Configuration, Quorum, Server, State } from "../../generated/state.js" */
+/** @import { Configuration, Entry, Server, State } from "../../generated/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
 
-import {
-  changeInProgress,
-  hasOneMajority,
-  informedOf,
-  MANUAL_FAILOVER,
-  rivalConfigurations,
-} from "../../raft/members.js";
+import { committedIn } from "../../raft/committed.js";
+import { changeInProgress, hasOneMajority, informedOf, MANUAL_FAILOVER } from "../../raft/members.js";
 import { reachOf } from "../../raft/partitions.js";
 import { election, holding } from "../../raft/quorum.js";
 import { isRemoved } from "../../raft/status.js";
@@ -21,7 +16,8 @@ import { list } from "../../words/punctuation.js";
 import { t, tc } from "../../words/translate.js";
 import { tallyAt } from "../stage/meter_model.js";
 import { subjectsOf } from "../stage/subjects.js";
-import { lastIndex, termAt } from "./model.js";
+import { describeChange } from "./captions.js";
+import { lastIndex } from "./model.js";
 
 /**
  * A server's mark in a column. `voter` is for a column in which nobody is counting.
@@ -29,14 +25,23 @@ import { lastIndex, termAt } from "./model.js";
  */
 
 /**
- * @typedef {object} VoterColumn
- * @property {string} owner the leader or candidate that counts, or else a server that uses these voters
- * @property {number} term the owner's term
- * @property {string} title such as "Old voters"
+ * The voters of which a decision needs a majority.
+ * @typedef {object} VoterGroup
+ * @property {string} label "old" or "new" in a joint configuration, and otherwise ""
  * @property {Record<string, Mark>} marks
  * @property {string} count such as "2 of 5"
  * @property {string} verdict such as "1 short", or ""
  * @property {"enough"|"short"|"open"} outcome
+ */
+
+/**
+ * @typedef {object} VoterColumn
+ * @property {string} name the text of the configuration's entry in the logs, such as "C-new"
+ * @property {{index: number, term: number}|null} entry null for a configuration that has no known entry
+ * @property {string[]} users the servers that use it, or none if there is no need to say so
+ * @property {string} owner the leader or candidate that counts, or else one of the users
+ * @property {number} term the owner's term
+ * @property {VoterGroup[]} groups one, or the old and the new voters
  * @property {boolean} replacesMeter whether the owner has no meter on the ring
  */
 
@@ -44,22 +49,17 @@ import { lastIndex, termAt } from "./model.js";
  * @typedef {object} VoterTable
  * @property {VoterColumn[]} columns the oldest configuration first
  * @property {{term: number, text: string}[]} headings what each leader or candidate is counting
- * @property {string[]} notes which servers use other voters, and which voters are out of reach
+ * @property {string[]} notes which voters are out of reach
  */
 
-/**
- * One of a server's groups of voters, and its place among them.
- * @typedef {{owner: string, at: number, quorum: Quorum, tally: Question|null}} Group
- */
-
-/** More columns would leave a phone no room for entries. */
-const MAX_COLUMNS = 4;
+/** More groups would leave a phone no room for entries. */
+const MAX_GROUPS = 5;
 
 /** @type {VoterTable} */
 export const NO_VOTERS = { columns: [], headings: [], notes: [] };
 
-/** @param {{voters: string[]}} group */
-const keyOf = ({ voters }) => String(voters.toSorted());
+/** @param {Configuration} configuration */
+const keyOf = ({ voters, outgoing_voters, learners }) => [voters, outgoing_voters, learners].join(" ");
 
 /** @param {Server} server */
 const isCounting = ({ up, role }) => up && role !== "follower";
@@ -71,35 +71,47 @@ const knowsVoters = (server) => !isUnknown(server, "members") && server.quorums.
 const isEnough = ({ circles }) => circles.every(({ yes, needed }) => yes >= needed);
 
 /**
- * Return the index of the entry that has a server's configuration, or else that of its snapshot.
+ * Return the name and the entry of a server's configuration. The committed entries stand in for those in its snapshot.
  * @param {Server} server
+ * @param {State} state
+ * @returns {Pick<VoterColumn, "name"|"entry">}
  */
-function configurationIndex({ log, configuration }) {
-  const key = (/** @type {Configuration} */ one) => `${keyOf(one)} ${one.outgoing_voters.toSorted()}`;
-  const entry = log.entries.findLast(({ kind, data }) =>
-    kind === "configuration" && key(/** @type {Configuration} */ (data)) === key(configuration)
-  );
-  return entry?.index ?? log.snapshot.index;
+function originOf({ log, configuration }, state) {
+  const committed = committedIn(state);
+  const compacted = committed?.entries.filter(({ index }) => index <= log.snapshot.index) ?? [];
+  const changes = [...compacted, ...log.entries].filter(({ kind }) => kind === "configuration");
+  const dataOf = (/** @type {Entry} */ { data }) => /** @type {Configuration} */ (data);
+  const at = changes.findLastIndex((entry) => keyOf(dataOf(entry)) === keyOf(configuration));
+  if (at < 0) {
+    const isInitial = log.snapshot.index === 0 || committed?.base === 0;
+    return { name: isInitial ? tc("column", "Initial") : tc("column", "Earlier"), entry: null };
+  }
+  const before = at > 0 ? dataOf(changes[at - 1]) : committed?.configuration ?? null;
+  const { index, term } = changes[at];
+  return { name: describeChange(before, configuration).text, entry: { index, term } };
 }
 
 /**
- * Return the servers whose voters may get columns, the most important first.
+ * Return one server for each configuration that is in use, the most important first.
  * @param {ViewModel} vm
  * @param {State} state
  */
-function ownersOf({ viewpoint, targets = [] }, state) {
-  if (viewpoint) return [viewpoint];
-  const { servers } = state;
-  const ids = Object.keys(servers);
+function ownersOf(vm, state) {
+  const [{ viewpoint, targets = [] }, { servers }] = [vm, state];
+  const ids = viewpoint ? [viewpoint] : Object.keys(servers);
   const isLeader = (/** @type {string} */ id) => servers[id].role === "leader";
   const isPointedAt = (/** @type {string} */ id) => targets.includes(`${id}.meter`);
   const rank = (/** @type {string} */ id) => 2 * Number(isPointedAt(id)) + Number(isLeader(id));
   const counters = ids.filter((id) => isCounting(servers[id]))
     .sort((one, two) => rank(two) - rank(one) || servers[two].term - servers[one].term);
   // A removed server is never told, so it keeps asking for votes under an outdated configuration.
-  const main = counters.find((id) => rank(id) > 0 || !isRemoved(state, id)) ?? informedOf(state, ids);
-  const rivals = rivalConfigurations(state).map(({ informed }) => informed);
-  return [...new Set([main, ...counters.filter((id) => !hasOneMajority(state, id)), ...rivals])];
+  const isMember = (/** @type {string} */ id) => rank(id) > 0 || !isRemoved(state, id);
+  const main = counters.find(isMember) ?? informedOf(state, ids);
+  // A question may be about what a removed server still believes.
+  const others = [...counters, ...ids.filter((id) => servers[id].up)].filter((id) => isMember(id) || !isAsking(vm));
+  const keys = (/** @type {string} */ id) => keyOf(servers[id].configuration);
+  return [main, ...others].filter((id) => knowsVoters(servers[id]))
+    .filter((id, at, all) => all.map(keys).indexOf(keys(id)) === at);
 }
 
 /**
@@ -117,67 +129,20 @@ function tallyOf(id, vm, state) {
 }
 
 /**
- * Return the groups that get a column, the oldest first. A server that is not counting adds only new groups.
- * @param {string[]} owners
- * @param {ViewModel} vm
- * @param {State} state
- */
-function groupsOf(owners, vm, state) {
-  /** @type {Group[]} */
-  const groups = [];
-  for (const owner of owners) {
-    const tally = tallyOf(owner, vm, state);
-    const added = state.servers[owner].quorums.map((quorum, at) => ({ owner, at, quorum, tally }))
-      .filter(({ quorum }) => tally || !groups.some((other) => keyOf(other.quorum) === keyOf(quorum)));
-    if (groups.length + added.length <= MAX_COLUMNS) groups.push(...added);
-  }
-  const age = (/** @type {Group} */ { owner }) => configurationIndex(state.servers[owner]);
-  // Many questions ask which of two configurations counts.
-  return groups.filter(({ tally }) => tally || groups.length === 1 || !isAsking(vm))
-    .sort((one, two) => age(one) - age(two) || one.owner.localeCompare(two.owner) || one.at - two.at);
-}
-
-/**
- * Return whether two groups are the old and the new voters of one change, which at most one server is counting.
- * @param {Group[]} groups
- * @param {State} state
- */
-function isOneChange(groups, { servers }) {
-  if (groups.length !== 2) return false;
-  const [older, newer] = groups.map(({ owner }) => servers[owner]);
-  if (older === newer) return true;
-  const index = configurationIndex(older);
-  const isContinued = [null, termAt(older, index)].includes(termAt(newer, index)) && index < configurationIndex(newer);
-  return isContinued && !(isCounting(older) && isCounting(newer));
-}
-
-/**
- * @param {Group[]} groups
- * @param {State} state
- */
-function titlesOf(groups, state) {
-  if (groups.length === 1) return [tc("column", "Voters")];
-  if (isOneChange(groups, state)) return [t("Old voters"), t("New voters")];
-  return groups.map(({ owner: id, at }) => {
-    if (state.servers[id].quorums.length === 1) return t("{id}’s voters", { id });
-    return at === 0 ? t("{id}’s old voters", { id }) : t("{id}’s new voters", { id });
-  });
-}
-
-/**
  * Return each server's mark. A voter that is down or cut off is merely waited for, because the owner knows no more.
- * @param {Group} group
- * @param {State} state
+ * @param {Server} owner
+ * @param {number} at the place of the group among the owner's quorums
+ * @param {Question|null} tally
  * @returns {Record<string, Mark>}
  */
-function marksOf({ owner, at, quorum, tally }, state) {
+function marksOf({ configuration, quorums }, at, tally) {
   const markOf = (/** @type {string} */ id) => {
     const stand = tally?.circles[at].stands.get(id);
     return !stand ? "voter" : stand === "yes" ? "counted" : stand === "no" ? "refused" : "waiting";
   };
   return Object.fromEntries([
-    ...state.servers[owner].configuration.learners.map((id) => [id, "learner"]),
-    ...quorum.voters.map((id) => [id, markOf(id)]),
+    ...configuration.learners.map((id) => [id, "learner"]),
+    ...quorums[at].voters.map((id) => [id, markOf(id)]),
   ]);
 }
 
@@ -185,7 +150,7 @@ function marksOf({ owner, at, quorum, tally }, state) {
  * Say whether a group's count is enough. A count that did not or cannot settle the matter gets no verdict.
  * @param {Question} tally
  * @param {Circle} circle
- * @returns {Pick<VoterColumn, "verdict"|"outcome">}
+ * @returns {Pick<VoterGroup, "verdict"|"outcome">}
  */
 function verdictOf(tally, { yes, needed }) {
   if (tally.blocked) return { verdict: isEnough(tally) ? t("old term") : "", outcome: "open" };
@@ -195,17 +160,17 @@ function verdictOf(tally, { yes, needed }) {
 }
 
 /**
- * @param {Group} group
+ * @param {Server} owner
+ * @param {number} at
+ * @param {Question|null} tally
  * @param {ViewModel} vm
- * @param {boolean} isAnyCounted whether a leader or candidate counts some column
- * @returns {Pick<VoterColumn, "count"|"verdict"|"outcome">}
+ * @returns {Pick<VoterGroup, "count"|"verdict"|"outcome">}
  */
-function footOf({ at, quorum: { voters, needed }, tally }, vm, isAnyCounted) {
+function footOf(owner, at, tally, vm) {
+  const { voters, needed } = owner.quorums[at];
   if (!tally) {
     const count = t("{count:voter|voters}", { count: voters.length });
-    // Beside a count, "needs 3" would read as a second majority that the leader has to reach.
-    const verdict = isAnyCounted ? tc("column", "no count") : t("needs {needed}", { needed });
-    return { count, verdict: hidesCounts(vm) ? "" : verdict, outcome: "open" };
+    return { count, verdict: hidesCounts(vm) ? "" : t("needs {needed}", { needed }), outcome: "open" };
   }
   const count = t("{yes} of {voters}", { yes: tally.circles[at].yes, voters: voters.length });
   if (hidesCounts(vm) || usesPlainWords(vm)) return { count, verdict: "", outcome: "open" };
@@ -227,43 +192,15 @@ const headingOf = ({ kind, asker: id, index }, hasRival) =>
   })[kind];
 
 /**
- * Say which voters count for which servers, while they disagree.
- * @param {Group[]} groups
- * @param {State} state
- */
-function describeRivals(groups, state) {
-  const named = isOneChange(groups, state) ? groups.map(({ quorum }) => keyOf(quorum)) : [];
-  const rivals = rivalConfigurations(state).filter(({ informed }) => knowsVoters(state.servers[informed]));
-  return rivals.map(({ holders, informed }) => {
-    const [{ quorums }, ids] = [state.servers[informed], list(holders)];
-    const places = quorums.map((quorum) => named.indexOf(keyOf(quorum))).join();
-    if (places === "0") return t("For {ids}, only the old voters count.", { ids });
-    if (places === "1") return t("For {ids}, only the new voters count.", { ids });
-    if (places === "0,1") return t("For {ids}, both the old and the new voters count.", { ids });
-    const voters = list([...new Set(quorums.flatMap((quorum) => quorum.voters))].sort());
-    return t("For {ids}, the voters are {voters}.", { ids, voters });
-  });
-}
-
-/**
- * Say which voters a removed server still believes in, because nobody has told it.
- * @param {State} state
- */
-const describeRemoved = (state) =>
-  Object.entries(state.servers).flatMap(([id, server]) => {
-    const { voters } = server.configuration;
-    const isUnaware = server.up && server.role !== "leader" && isRemoved(state, id) && voters.includes(id);
-    return isUnaware ? t("{id} still believes that the voters are {voters}.", { id, voters: list(voters) }) : [];
-  });
-
-/**
- * Name the running voters that a server cannot reach, if it lacks a majority. The rows say which ones are down.
+ * Name the running voters that a leader or candidate cannot reach, if it lacks a majority. The rows say who is down.
  * @param {string} id
  * @param {State} state
  */
 function describeObstacle(id, state) {
+  const { role, quorums } = state.servers[id];
+  if (role === "follower" || (role !== "leader" && isRemoved(state, id))) return [];
   const reach = reachOf(state, id).filter((other) => state.servers[other].up);
-  const missing = state.servers[id].quorums.flatMap(({ voters, needed }) => {
+  const missing = quorums.flatMap(({ voters, needed }) => {
     const absent = voters.filter((voter) => !reach.includes(voter));
     return voters.length - absent.length < needed ? absent.filter((voter) => state.servers[voter]?.up) : [];
   });
@@ -274,36 +211,66 @@ function describeObstacle(id, state) {
 }
 
 /**
- * Return the columns of voters. There are none while all servers use one committed configuration without
- * learners, unless the members are a subject.
+ * @param {{owner: string, tally: Question|null}} counter
+ * @param {boolean} hasRival whether other configurations have columns too
+ * @param {ViewModel} vm
+ * @param {State} state
+ * @returns {VoterColumn}
+ */
+function columnOf({ owner, tally }, hasRival, vm, state) {
+  const server = state.servers[owner];
+  const { name, entry } = originOf(server, state);
+  const usesIt = (/** @type {string} */ id) =>
+    knowsVoters(state.servers[id]) && keyOf(state.servers[id].configuration) === keyOf(server.configuration);
+  const labels = server.quorums.length > 1 ? [tc("voters", "old"), tc("voters", "new")] : [""];
+  return {
+    name: entry || hasRival ? name : tc("column", "Voters"),
+    entry,
+    users: hasRival && !isAsking(vm) ? Object.keys(state.servers).filter(usesIt) : [],
+    owner,
+    term: server.term,
+    groups: labels.map((label, at) => ({ label, marks: marksOf(server, at, tally), ...footOf(server, at, tally, vm) })),
+    replacesMeter: !hasOneMajority(state, owner),
+  };
+}
+
+/**
+ * Return whether the table has columns. It has none while all servers use one committed configuration without learners,
+ * unless the members are a subject. A lesson also leaves out the configuration of a removed server.
+ * @param {string[]} owners
+ * @param {ViewModel} vm
+ * @param {State} state
+ */
+function needsColumns(owners, vm, state) {
+  if (state.settings.variant.includes(MANUAL_FAILOVER)) return false;
+  if (changeInProgress(state) || subjectsOf(vm)?.includes("members") || (owners.length > 1 && !vm.lesson)) return true;
+  return owners.some((id) => !hasOneMajority(state, id) || state.servers[id].configuration.learners.length > 0);
+}
+
+/**
+ * Return a column for each configuration that a running server uses.
  * @param {ViewModel} vm
  * @param {State} state
  * @returns {VoterTable}
  */
 export function voterTable(vm, state) {
-  if (state.settings.variant.includes(MANUAL_FAILOVER)) return NO_VOTERS;
-  const owners = ownersOf(vm, state).filter((id) => knowsVoters(state.servers[id]));
-  const isSpecial = (/** @type {string} */ id) =>
-    !hasOneMajority(state, id) || state.servers[id].configuration.learners.length > 0;
-  if (!owners.some(isSpecial) && !changeInProgress(state) && !subjectsOf(vm)?.includes("members")) return NO_VOTERS;
-  const groups = groupsOf(owners, vm, state);
-  if (groups.length === 0) return NO_VOTERS;
-  const titles = titlesOf(groups, state);
-  const counters = groups.filter(({ at, tally }) => tally && at === 0);
-  const columns = groups.map((group, i) => ({
-    owner: group.owner,
-    term: state.servers[group.owner].term,
-    title: titles[i],
-    marks: marksOf(group, state),
-    ...footOf(group, vm, counters.length > 0),
-    replacesMeter: !hasOneMajority(state, group.owner),
+  const owners = ownersOf(vm, state);
+  if (!needsColumns(owners, vm, state)) return NO_VOTERS;
+  const groupsUpTo = (/** @type {number} */ at) => owners.slice(0, at + 1).flatMap((id) => state.servers[id].quorums);
+  const shown = owners.filter((_, at) => groupsUpTo(at).length <= MAX_GROUPS)
+    .map((owner) => ({ owner, tally: tallyOf(owner, vm, state) }))
+    // Many questions ask which of two configurations counts.
+    .filter(({ tally }) => tally || groupsUpTo(owners.length).length === 1 || !isAsking(vm));
+  const columns = shown.map((counter) => columnOf(counter, owners.length > 1, vm, state))
+    .sort(({ entry: one }, { entry: two }) =>
+      (one?.index ?? 0) - (two?.index ?? 0) || (one?.term ?? 0) - (two?.term ?? 0)
+    );
+  const tallies = columns.flatMap(({ owner }) => shown.find((counter) => counter.owner === owner)?.tally ?? []);
+  const headings = tallies.map((tally) => ({
+    term: state.servers[tally.asker].term,
+    text: headingOf(tally, tallies.length > 1),
   }));
-  const headings = counters.flatMap(({ owner, tally }) =>
-    tally ? [{ term: state.servers[owner].term, text: headingOf(tally, counters.length > 1) }] : []
-  );
-  const rivals = isAsking(vm) ? [] : describeRivals(groups, state);
-  const removed = isAsking(vm) || vm.viewpoint ? [] : describeRemoved(state);
-  const showsObstacles = rivals.length > 0 && !hidesCounts(vm) && !vm.recorded?.imported;
-  const shown = showsObstacles ? [...new Set(groups.map(({ owner }) => owner))] : [];
-  return { columns, headings, notes: [...rivals, ...removed, ...shown.flatMap((id) => describeObstacle(id, state))] };
+  const showsObstacles = columns.length > 1 && !isAsking(vm) && !hidesCounts(vm) && !vm.recorded?.imported;
+  const notes = showsObstacles ? columns.flatMap(({ owner }) => describeObstacle(owner, state)) : [];
+  return { columns, headings, notes };
 }

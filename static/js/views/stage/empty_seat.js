@@ -6,7 +6,7 @@
 import { canSend } from "../../input/gestures.js";
 import { el, setHidden, setText } from "../../page/elements.js";
 import { html, icon, mount } from "../../page/html.js";
-import { changeInProgress, freeNames, leaderOf } from "../../raft/members.js";
+import { changeInProgress, freeNames } from "../../raft/members.js";
 import { t } from "../../words/translate.js";
 import { isBeginner } from "./tags.js";
 
@@ -41,10 +41,7 @@ export function createEmptySeat(send) {
     update(vm, state) {
       const isNeeded = !vm.lesson || vm.full || vm.gestures?.includes("members") || vm.subjects?.includes("members");
       setHidden(node, isBeginner(vm) || !isNeeded || !canSend(vm, "add S1"));
-      const isJoint = Object.values(state.servers).some((one) =>
-        one.up && one.configuration.outgoing_voters.length > 0
-      );
-      const isChanging = leaderOf(state) ? changeInProgress(state) !== null : isJoint;
+      const isChanging = changeInProgress(state) !== null;
       node.classList.toggle("changing", isChanging);
       setText(
         label,

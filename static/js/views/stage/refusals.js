@@ -4,6 +4,7 @@
 /** @import { ViewModel } from "../../types/view.js" */
 
 import { refusalReason } from "../../raft/refusals.js";
+import { isRemoved } from "../../raft/status.js";
 import { createFold } from "../fold.js";
 
 /**
@@ -39,7 +40,12 @@ const fold = createFold(() => /** @type {Refusals} */ (new Map()), take);
  */
 export function refusedBy(vm, id, term) {
   const all = fold.sync(vm.branch, vm.steps).get(`${id} ${term}`) ?? [];
-  const past = all.filter(({ position }) => position <= vm.position);
+  // Every voter refuses a removed server in every term. In the sandbox, that server's own label says enough.
+  const isNews = (/** @type {string} */ candidate) => vm.lesson || !vm.state || !isRemoved(vm.state, candidate);
+  const past = all.filter(({ position, candidate }) => position <= vm.position && isNews(candidate));
   const [reason, ...others] = new Set(past.map((refusal) => refusal.reason));
-  return { ids: [...new Set(past.map(({ candidate }) => candidate))], reason: others.length === 0 ? reason : null };
+  return {
+    ids: [...new Set(past.map(({ candidate }) => candidate))].sort(),
+    reason: others.length === 0 ? reason : null,
+  };
 }

@@ -300,11 +300,7 @@ function voteLines(id, server, vm) {
       t("voted {who}", { who: who ?? "" }),
     ),
     ...line("fault", refusal),
-    ...line(
-      "fault",
-      refusal && !hidesCounts(vm) && !who && reason && !isOverruled &&
-        t("{who}: {reason}", { who: ids.join(", "), reason }),
-    ),
+    ...line("fault", refusal && !hidesCounts(vm) && !who && reason && !isOverruled && t("({reason})", { reason })),
   ];
 }
 
@@ -472,14 +468,15 @@ export function tagOf(id, vm, state, hasTable = false) {
   const [wrong, ...shorter] = wrongServers(vm)[id] ?? [];
   const culprit = line("culprit", wrong, ...shorter);
   const commit = hasTable ? [] : commitLine(server, vm);
-  if (!isBeginner(vm) && server.role !== "leader" && !isUnknown(server, "members") && isShownAsRemoved(id, vm, state)) {
+  const isOut = !isBeginner(vm) && !isUnknown(server, "members") && isShownAsRemoved(id, vm, state);
+  if (isOut && server.role !== "leader") {
     const status = isWorking(server) && server.role !== "follower"
       ? line("fault", t("still asks for votes"))
       : line("note", !server.up ? t("down") : server.paused ? t("paused") : t("still running"));
     const lines = isBare ? [] : [...commit, ...culprit, ...status, ...name];
     return { ...tag, role: [t("Removed")], isRemoved: true, lines };
   }
-  const role = roleWordings(id, vm, state);
+  const role = isOut ? [t("Removed leader"), t("Removed")] : roleWordings(id, vm, state);
   // Beside a snapshot's data, the current values need a label.
   const [first, ...others] = subjects?.includes("snapshots")
     ? values.map((data) => t("now: {data}", { data }))

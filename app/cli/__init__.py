@@ -6,10 +6,10 @@ Read `run` first, as a short example. Each command has a module, and `files` has
 from __future__ import annotations
 
 import argparse
-import os
 import sys
 import traceback
 from collections.abc import Sequence
+from contextlib import redirect_stderr, redirect_stdout
 from typing import Final
 
 from app.cli import (
@@ -37,7 +37,7 @@ from app.cli import (
     verify,
 )
 from app.cli.dask_option import DaskOptionError
-from app.cli.files import configure_output, is_closed_pipe, print_error
+from app.cli.files import PipeOutput, configure_output, print_error
 from raft_core import ENGINE_VERSION
 
 COMMANDS: Final = (
@@ -83,6 +83,11 @@ def main(arguments: Sequence[str] | None = None) -> int:
     """Run a command and return its exit code."""
     configure_output()
     args = create_parser().parse_args(arguments)
+    with redirect_stdout(PipeOutput(sys.stdout)), redirect_stderr(PipeOutput(sys.stderr)):
+        return _execute(args)
+
+
+def _execute(args: argparse.Namespace) -> int:
     try:
         code: int = args.execute(args)
         sys.stdout.flush()
@@ -91,11 +96,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     except DaskOptionError as error:
         print_error(f"orbital-raft: --cluster: {error}")
         return BAD_INPUT
-    except Exception as error:  # noqa: BLE001 - an uncaught exception would exit with 1, which means a failed expectation
-        if is_closed_pipe(error):
-            # Redirect stdout so that the flush at exit does not fail too.
-            os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
-            return 0
+    except Exception:  # noqa: BLE001 - an uncaught exception would exit with 1, which means a failed expectation
         traceback.print_exc()
         print("orbital-raft: this is a bug in Orbital Raft, not your mistake; please report it", file=sys.stderr)
         return OUR_MISTAKE

@@ -7,9 +7,10 @@ import errno
 import os
 import stat
 import sys
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from pathlib import Path
-from typing import Any
+from typing import Any, TextIO
 
 from app.common import shell
 from raft_core.text import TextError, printable, text_of
@@ -43,12 +44,53 @@ def configure_output() -> None:
             stream.reconfigure(errors="backslashreplace")
 
 
-def is_closed_pipe(error: Exception) -> bool:
-    """Return whether an error means that the reader of stdout, such as `head`, has exited."""
+def is_closed_pipe(error: Exception, stream: TextIO) -> bool:
+    """Return whether an error means that the reader of a stream, such as `head`, has exited."""
     # Windows reports that as an invalid argument.
     if shell.IS_WINDOWS and isinstance(error, OSError) and error.errno == errno.EINVAL and error.filename is None:
-        return getattr(error, "winerror", None) is None and stat.S_ISFIFO(os.fstat(sys.stdout.fileno()).st_mode)
+        return getattr(error, "winerror", None) is None and stat.S_ISFIFO(os.fstat(stream.fileno()).st_mode)
     return isinstance(error, BrokenPipeError)
+
+
+class PipeOutput:
+    """A standard stream that discards its output once the reader, such as `head`, has exited.
+
+    The command then runs to its end, so its exit code and its files don't depend on who reads it.
+    """
+
+    def __init__(self, stream: TextIO) -> None:
+        self.is_discarding = False
+        self._stream = stream
+
+    def __getattr__(self, name: str) -> object:
+        return getattr(self._stream, name)
+
+    def write(self, text: str) -> int:
+        """Write a text, and return its length."""
+        with self._discarding_if_closed():
+            self._stream.write(text)
+        return len(text)
+
+    def flush(self) -> None:
+        """Flush the stream."""
+        with self._discarding_if_closed():
+            self._stream.flush()
+
+    @contextmanager
+    def _discarding_if_closed(self) -> Iterator[None]:
+        try:
+            yield
+        except OSError as error:
+            if not is_closed_pipe(error, self._stream):
+                raise
+            self.is_discarding = True
+            with Path(os.devnull).open("wb") as nowhere:
+                os.dup2(nowhere.fileno(), self._stream.fileno())
+
+
+def is_output_closed() -> bool:
+    """Return whether a write to stdout has found that its reader has exited."""
+    return isinstance(sys.stdout, PipeOutput) and sys.stdout.is_discarding
 
 
 def read_bytes(name: str, limit: int) -> bytes:

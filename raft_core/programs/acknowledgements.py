@@ -25,6 +25,8 @@ class Acknowledgements:
         # The leaders, terms and followers with a reply that may have acknowledged more than `_match` has.
         self._unclear: set[tuple[ServerId, int, ServerId]] = set()
         self._names_indices = False
+        # The last index of each leader when it was elected, by leader and term.
+        self._elected_with: dict[tuple[ServerId, int], int] = {}
 
     def match_of(self, node: Node) -> dict[ServerId, int]:
         """Return a server's matchIndex values in its current term. Later replies change them."""
@@ -32,7 +34,9 @@ class Acknowledgements:
 
     def note(self, exchange: Exchange) -> None:
         """Record an input."""
-        was, reply = exchange.before, exchange.cause
+        was, node, reply = exchange.before, exchange.after, exchange.cause
+        if node.role.kind == LEADER:
+            self._elected_with.setdefault((node.id, node.current_term), node.log.last_index)
         if isinstance(reply, ProgramMessage) and was.role.kind == LEADER:
             self._unclear.add((was.id, was.current_term, reply.source))
         if not isinstance(reply, AppendEntriesReply | InstallSnapshotReply):
@@ -73,21 +77,27 @@ class Acknowledgements:
                     f"{SERVER_NAMES[reply.source]} acknowledged index {index} only in term {reply.term}, for another "
                     f"entry. A leader ignores replies of earlier terms (5.1).{also}"
                 )
+        initial = "A new leader sets every matchIndex to 0, and not to its last index (Figure 2, State)."
+        initial = initial if index <= self._elected_with.get(key, 0) else ""
         if not _lacks_one_copy(node, self._match[key]):
-            return ""
+            return initial
         if peers := self._find_earlier_copies(was, index):
             return (
                 f"{SERVER_NAMES[peers[0]]} acknowledged index {index} only when {node.name} led an earlier term. A "
                 "leader sets every matchIndex to 0 after each election (Figure 2, State)."
             )
+        size = len(node.configuration.voters)
+        count = f"Entry {index} is one copy short of a majority, which is {majority(size)} of {size} servers (5.3)."
+        if not all(self._is_clear(was, peer) for peer in node.configuration.voters) or node.configurations[-1][0]:
+            count = ""
         cause = exchange.cause
         known = acknowledged_index(cause) if isinstance(cause, AppendEntriesReply | InstallSnapshotReply) else None
         if known and known < index:
             return (
-                f"The reply acknowledges index {known}, and the log has grown beyond that. A reply sets "
+                f"{count} The reply acknowledges index {known}, and the log has grown beyond that. A reply sets "
                 "matchIndex to the last entry of its request, and an entry needs a majority (5.3)."
-            )
-        return ""
+            ).lstrip()
+        return f"{count} {initial}".strip()
 
     def describe_count(self, row: Compared, was: Node, node: Node) -> str:
         """Describe what counts towards a commit or an election, and the voters if they may have changed."""

@@ -136,7 +136,12 @@ class Duties:
         if duty in _AT_REPLY:
             reply = self._progress[node.id, node.current_term, peer].blamed_reply or exchange
             return Deviation(reply, row, omitted, rule, f"no {duty}", is_cautious=True)
-        return Deviation(exchange, row, f"Your program {omitted}", rule, f"no {duty}", is_cautious=True)
+        headline = f"{node.name} leads, but doesn't keep sending heartbeats." if duty == "heartbeat timer" else ""
+        kind, refusal = f"no {duty}", exchange.cause
+        if duty == "retry" and isinstance(refusal, AppendEntriesReply) and _may_mislead(refusal, 1):
+            # This leader is not meant to decrement nextIndex, so a script's advice about that does not apply.
+            kind = "hint not followed"
+        return Deviation(exchange, row, f"Your program {omitted}", rule, kind, is_cautious=True, headline=headline)
 
     def _check_timers(self, exchange: Exchange) -> Iterator[tuple[str, ServerId, str]]:
         """Yield each duty that an answer concerns, its peer or 0, and what was omitted or "" if it is fulfilled."""
@@ -193,7 +198,7 @@ class Duties:
             yield from _fulfil_going_back(peer)
         elif progress.overshoot and not any(each.pipelines for each in self._progress.values()):
             yield "matchIndex", peer, f"{progress.overshoot}. {name} refused that, and {node.name} never went back"
-        elif not _has_hint(reply) and progress.previous:
+        elif progress.previous and not _may_mislead(reply, progress.previous):
             yield "retry", peer, f"never went back to an earlier entry for {name}{progress.describe_refusal(name)}"
 
     def _check_snapshot(self, node: Node, request: InstallSnapshot, known: int) -> Iterator[tuple[str, ServerId, str]]:
@@ -215,11 +220,12 @@ def _fulfil_going_back(peer: ServerId) -> list[tuple[str, ServerId, str]]:
     return [("retry", peer, ""), ("matchIndex", peer, "")]
 
 
-def _has_hint(refusal: AppendEntriesReply) -> bool:
-    """Return whether a refusal may tell the leader where to continue, so that either side may be wrong."""
+def _may_mislead(refusal: AppendEntriesReply, previous: int) -> bool:
+    """Return whether a refusal may tell the leader to stay at prevLogIndex, so that either side may be wrong."""
     payload = refusal.payload if isinstance(refusal.payload, dict) else {}
     extra = payload.keys() - {"type", *fields.TERM, *fields.ACCEPTED}
-    return any(name not in fields.MATCH or payload[name] for name in extra)
+    hints = [payload[name] for name in extra if "term" not in name.lower()]
+    return any(hint is not None and not (isinstance(hint, int) and hint < previous) for hint in hints)
 
 
 def _check_messages(exchange: Exchange) -> Iterator[tuple[str, ServerId, str]]:

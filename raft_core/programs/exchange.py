@@ -84,6 +84,7 @@ class Deviation:
 
     Deviations of the same `kind` probably come from the same line of the program. `index` is the log entry concerned.
     A deviation `is_cautious` if the program did less than Figure 2 allows. `place` names the check that showed it.
+    A mistake that is certain has a `headline`, which replaces the words of a script that was written for another one.
     """
 
     exchange: Exchange
@@ -94,6 +95,7 @@ class Deviation:
     index: int | None = None
     is_cautious: bool = False
     place: str = ""
+    headline: str = ""
 
     @property
     def what(self) -> str:

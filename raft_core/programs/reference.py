@@ -9,7 +9,7 @@ from raft_core.messages import AppendEntries, Message, RequestVote
 from raft_core.node import Node
 from raft_core.programs.acknowledgements import Acknowledgements
 from raft_core.programs.commit_audit import CommitAudit
-from raft_core.programs.comparison import Comparison, compare, sent_messages
+from raft_core.programs.comparison import TIMER, Comparison, compare, sent_messages
 from raft_core.programs.deferred_messages import DeferredMessages
 from raft_core.programs.departures import (
     CLEARED_VOTE,
@@ -30,6 +30,8 @@ from raft_core.programs.moment import ProgramState
 from raft_core.programs.player import Player
 from raft_core.programs.removed_configurations import RemovedConfigurations
 from raft_core.programs.requirements import APPLIED, SENT
+from raft_core.programs.timer_units import TimerUnits
+from raft_core.programs.vote_replies import VoteReplies
 from raft_core.role import LEADER
 from raft_core.sim.server import Server
 from raft_core.sim.world import World
@@ -50,6 +52,8 @@ class Reference:
         self.disks = DiskAudit()
         self._configurations = RemovedConfigurations()
         self._timeouts = EqualTimeouts()
+        self._units = TimerUnits()
+        self._votes = VoteReplies()
         self._commits = CommitAudit()
         self._deferred = DeferredMessages()
         self._explains = explains
@@ -101,6 +105,7 @@ class Reference:
         self._match_before[was.id] = match.copy()
         self.latest = comparison
         self._acknowledgements.note(exchange)
+        self._votes.note(exchange)
         reads_disk = self._reads_disks and not has_lost_snapshot
         if reads_disk and isinstance(player, Player) and (rows := self.disks.note(exchange, player)):
             self.latest = _extend(comparison, exchange, rows)
@@ -119,6 +124,8 @@ class Reference:
                 self.deviations.append(removal)
             if world.settings.timers != "manual" and (tie := self._timeouts.note(exchange)):
                 self.deviations.append(tie)
+            if unit := self._units.note(exchange, world.settings):
+                self.deviations.append(unit)
 
     def _has_lost_snapshot(self, exchange: Exchange) -> bool:
         """Return whether a restart has lost or changed the snapshot that a node still has.
@@ -190,6 +197,10 @@ class Reference:
         if (has_counted and not is_cautious) or (row.yours, row.reference) == ("candidate", "leader"):
             clause = " ".join(filter(None, (clause, self._acknowledgements.describe_count(row, was, node))))
         deviation = Deviation(exchange, row, differs, clause, kind, index_of(row, cause), is_cautious)
+        if (row.yours, row.reference) == ("leader", "candidate"):
+            deviation = self._votes.explain_early_win(deviation)
+        elif (row.what, row.yours) == (TIMER, "stopped"):
+            deviation = replace(deviation, headline=f"If {node.name}'s election fails, it never starts another one.")
         self.deviations.append(deviation)
         is_sticky = is_cautious and isinstance(cause, RequestVote) and self._has_live_leader(world, was)
         if is_sticky or (exchange.timer == "election" and is_pre_vote(cause, was, node, exchange.sent)):

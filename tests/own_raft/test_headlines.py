@@ -52,3 +52,14 @@ def test_every_hint_has_a_condition():
     assert [
         scene.name for stage in STAGES for scene in scenes(stage.name) if scene.hints and not any(scene.symptoms)
     ] == []
+
+
+@pytest.mark.parametrize(
+    ("right", "check", "says"),
+    [
+        ("        self.set_timer(heartbeat=self.heartbeat)\n", "follows the leader", "doesn't keep sending heartbeats"),
+        ("        self.set_timer(election=self.election_timeout)\n        for", "is repeated", "never starts another"),
+    ],
+)
+def test_a_timer_that_was_not_set_is_the_headline(right, check, says):
+    assert says in first_failure(student(right, right.partition("\n")[2]), "election", check).says

@@ -152,7 +152,7 @@ MISTAKES = {
     ),
     "starts matchIndex at its last index": (
         ("dict.fromkeys(self.peers(), 0)", "dict.fromkeys(self.peers(), self.last_index())"),
-        ("a leader goes back", "its matchIndex is still 0", "decrements nextIndex"),
+        ("a leader goes back", "So its matchIndex has to be 0", "decrements nextIndex"),
     ),
     "does not count its own vote": (
         ("None, {self.me}", "None, set()"),
@@ -196,11 +196,11 @@ MISTAKES = {
     ),
     "has an election timeout in the wrong unit": (
         (WAITS, "election=[150_000_000, 300_000_000], heartbeat=None"),
-        ("somebody leads", "The election timer was always set to 150000 to 300000 ms.", "the same election"),
+        ("somebody leads", "set the election timer to 150000 to 300000 ms, and not to 150", "the same election"),
     ),
     "gives its heartbeat in milliseconds": (
         ("heartbeat=self.heartbeat)", "heartbeat=50)"),
-        ("somebody leads", "always set to 0.05 ms, and not to 50 ms.", "refused"),
+        ("somebody leads", "to 0.05 ms, and not to 50 ms. Times are in microseconds", "refused"),
     ),
 }
 """For each mistake, the change, a script that it fails, and words that the report must and must not have."""

@@ -5,12 +5,19 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable, Sequence
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from app.checking.own_raft.typed_starters import TYPED_STARTERS, Project, find_crate, find_project
-from app.checking.own_raft.wrong_step import MAX_LINES, WrongStep, variables_behind
+from app.checking.own_raft.wrong_step import AFTER_WRONG_MATCH, MAX_LINES, WrongStep, variables_behind
 from raft_core.programs.disk_audit import ON_DISK
 from raft_core.text import printable
+
+_BECOMES_LEADER: Final = re.compile(r"set_?role\(.*leader", re.IGNORECASE)
+_MATCHES_LAST: Final = re.compile(
+    r"match\w*((\[\w+\])? *=|\.(insert|put)\(&?\*?\w+,).*(last|\blen\b|\bsize\()", re.IGNORECASE
+)
+_IS_RIGHT: Final = re.compile(r"\b0\b|\bme\b|\.id\b|^//", re.IGNORECASE)
+"""The signs that a line sets the followers' values to 0, sets only the leader's own, or is a comment."""
 
 
 class SourceLine(NamedTuple):
@@ -39,6 +46,8 @@ def locate_reported(command: Sequence[str], step: WrongStep) -> list[str]:
         first = {line.function: line.place for line in reversed(source.values()) if line.function}
         return [f"{first[name]}  {name} handled the input" for name in functions if name in first]
 
+    if step.what in AFTER_WRONG_MATCH and "leader" in step.before and (initial := _find_initial_match(source)):
+        return [f"{_format(initial)}  <- every matchIndex has to start at 0"]
     handlers = [project.starter.handler_of(step.inputs[-1])] if project else []
     # The call that saved comes first, so that many changes of a log cannot crowd it out.
     fields = sorted((field for field in reported if f"answer.{field}" in wanted), key=lambda field: field != "write")
@@ -50,6 +59,13 @@ def locate_reported(command: Sequence[str], step: WrongStep) -> list[str]:
         handlers.insert(0, project.starter.own_name("on_message"))
     # A program may have other names for its handlers.
     return definitions(handlers) or [_format(line) for line in lines_of(reported) if line.function][:MAX_LINES]
+
+
+def _find_initial_match(source: dict[str, SourceLine]) -> SourceLine | None:
+    """Return a line that sets each matchIndex to the end of the log, in the function that makes a server leader."""
+    electing = {line.function for line in source.values() if _BECOMES_LEADER.search(line.text)}
+    lines = (line for line in source.values() if line.function in electing)
+    return next((line for line in lines if _MATCHES_LAST.search(line.text) and not _IS_RIGHT.search(line.text)), None)
 
 
 def _format(line: SourceLine) -> str:

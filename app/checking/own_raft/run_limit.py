@@ -9,6 +9,7 @@ from raft_core.node import Node
 from raft_core.programs.exchange import Deviation
 from raft_core.programs.moment import ProgramState
 from raft_core.programs.reference import Reference
+from raft_core.programs.timer_units import TOO_SHORT
 from raft_core.sim.server import Server
 from raft_core.sim.world import World
 
@@ -43,3 +44,15 @@ class RunLimit:
         if has_run_away or (earlier and earlier == self._suspects):
             raise RunLimitError
         looks.append(world.time_us)
+
+
+class ShortTimerLimit:
+    """An observer that ends a run once a timer is known to be in the wrong unit. The flood would take many seconds."""
+
+    def __init__(self, reference: Reference) -> None:
+        self._reference = reference
+
+    def observe_answer(self, world: World, before: Node, machine: Server, moment: ProgramState, cause: object) -> None:
+        """Raise RunLimitError if the reference's latest deviation is such a timer."""
+        if any(each.kind == TOO_SHORT for each in self._reference.deviations[-1:]):
+            raise RunLimitError

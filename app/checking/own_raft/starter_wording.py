@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Sequence
 from functools import partial
 from pathlib import Path
-from typing import Final, cast
+from typing import Any, Final, cast
 
 from app.checking.own_raft.process import shown
 from app.checking.own_raft.processes import MAX_SHOWN_INPUT
@@ -93,12 +94,23 @@ class StarterWording(Wording):
                 return f"This happened in on_{next(name for name in other if name != 'now')}."
 
     def _with_occasion(self, values: Values) -> str:
-        return f"{values['failure']} {self.occasion(values['line'].encode())}".rstrip()
+        says, line = values["failure"], values["line"].encode()
+        return " ".join(filter(None, (says, self.occasion(line), _advise(says, json.loads(line))))).rstrip()
 
     def _with_advice(self, kind: Text, values: Values) -> str:
         says = kind(**values)
         advice = [each for error, each in ADVICE.items() if error in values["output"]]
         return " ".join([failures.as_sentence(says), *advice]) if advice else str(says)
+
+
+def _advise(says: str, told: dict[str, Any]) -> str:
+    """Return the remedy for a time that is no whole number, or for a field that a message lacks, or ""."""
+    if re.match(r"timers\.\w+ is \[?\d+\.\d", says):
+        return "Times are whole numbers of microseconds, so 150 ms is 150000."
+    missing = re.search(r"KeyError: '(\w+)'", says)
+    if missing and isinstance(message := told.get("receive", {}).get("message"), dict) and missing[1] not in message:
+        return f'If "{missing[1]}" is a field of that message, its sender has left it out or spells it differently.'
+    return ""
 
 
 def _as_json(value: object) -> str:

@@ -9,10 +9,11 @@ from app.checking.own_raft.attempt import FoundError
 from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.profile import Profile
 from app.checking.own_raft.results import FailedCheck, PassedCheck, passed
+from app.checking.own_raft.run_limit import RunLimitError, ShortTimerLimit
 from app.checking.own_raft.stage import Stage, StageScript
 from app.checking.own_raft.timing import find_missed_requirements
 from app.checking.own_raft.trial import play
-from app.checking.own_raft.verdict import unanswered, watch
+from app.checking.own_raft.verdict import of_short_timer, unanswered, watch
 from app.checking.own_raft.wrong_step import WrongStep
 from raft_core.edition import first_world
 from raft_core.programs import failures
@@ -50,11 +51,15 @@ def talk(processes: ProgramProcesses, stage: Stage, scene: StageScript, seed: in
 def interview(processes: ProgramProcesses, stage: Stage, scene: StageScript, seed: int) -> Interview:
     """Run the checks of the first stage, and find out what the program reports."""
     reference, transcript = watch(processes, stage)
+    processes.witnesses += (ShortTimerLimit(reference),)
     try:
         session = play(processes, scene, seed, stage).session
-    except FoundError as found:
-        profile = Profile(frozenset({"snapshot", "change"}) - processes.wants)
-        return Interview([unanswered(processes, scene, seed, found.finding, reference, transcript)], profile)
+    except (FoundError, RunLimitError) as error:
+        if isinstance(error, FoundError):
+            check = unanswered(processes, scene, seed, error.finding, reference, transcript)
+        else:
+            check = of_short_timer(scene, seed, reference.deviations[-1], transcript)
+        return Interview([check], Profile(frozenset({"snapshot", "change"}) - processes.wants))
     finally:
         processes.witnesses = ()
     world = session.world(session.main)

@@ -7,6 +7,7 @@ from collections import defaultdict
 from typing import Final
 
 from raft_core.programs.moment import ProgramState
+from raft_core.programs.timer_units import format_span
 from raft_core.settings import Settings
 
 MIN_EQUAL_TIMERS: Final = 20
@@ -44,19 +45,14 @@ class TimerLengths:
             is_fixed = shortest == longest and len(spans) >= MIN_EQUAL_TIMERS
             if is_fixed or 2 * longest < low or shortest > high:
                 sentences.append(
-                    f"The election timer was always set to {_format(shortest, longest)}. The cluster's election "
-                    f"timeout is a random time from {_format(low, high)}."
+                    f"The election timer was always set to {format_span(shortest, longest)}. The cluster's election "
+                    f"timeout is a random time from {format_span(low, high)}."
                 )
         if "heartbeat" not in self._polled and (spans := self._spans["heartbeat"]):
             shortest, longest = min(each[0] for each in spans), max(each[1] for each in spans)
             if shortest >= low or FAR * longest < heartbeat:
                 sentences.append(
-                    f"The heartbeat timer was always set to {_format(shortest, longest)}, and not to "
-                    f"{_format(heartbeat, heartbeat)}."
+                    f"The heartbeat timer was always set to {format_span(shortest, longest)}, and not to "
+                    f"{format_span(heartbeat, heartbeat)}."
                 )
         return sentences
-
-
-def _format(shortest_us: int, longest_us: int) -> str:
-    start = f"{shortest_us / 1000:g} to " if shortest_us < longest_us else ""
-    return f"{start}{longest_us / 1000:g} ms"

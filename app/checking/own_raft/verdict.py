@@ -30,6 +30,7 @@ from raft_core.programs import failures
 from raft_core.programs.exchange import Deviation
 from raft_core.programs.program_cluster import ProgramCluster
 from raft_core.programs.reference import Reference
+from raft_core.programs.timer_units import TOO_SHORT
 from raft_core.programs.transcript import Transcript
 from raft_core.script import format_scenario
 from raft_core.script.directive import RunUntil
@@ -64,6 +65,15 @@ PROPERTY_RULES: Final[dict[str, str]] = {
 None of these guesses at the mistake, because most properties can be broken from several handlers. A property that is
 missing here has several parts, and its finding names the broken one.
 """
+_WRONG_FIELD: Final = re.compile(r"^S\d: (timers|role|term|vote|commit|send)\S* is .*; legal is ")
+_FIELD_VALUES: Final = {
+    "timers": "election timer",
+    "role": "role",
+    "term": "currentTerm",
+    "vote": "votedFor",
+    "commit": "commitIndex",
+}
+"""The compared value behind each field of a malformed answer, by which the line that set it is found."""
 
 
 def heading_of(check: FailedCheck) -> str:
@@ -84,6 +94,24 @@ def unanswered(
     """Return the result of a watched script in which the program could not answer, without running it again."""
     check = _of_finding(players, scene.name, finding, _until(scene, seed, None), reference, transcript)
     return replace(check, title=scene.title, goal=scene.goal, log=check.log if check.cause else "")
+
+
+def of_short_timer(scene: StageScript, seed: int, deviation: Deviation, transcript: Transcript) -> FailedCheck:
+    """Return the result of a watched script that was ended, because a timer would have flooded the network."""
+    return FailedCheck(
+        scene.name,
+        None,
+        deviation.headline,
+        _until(scene, seed, None),
+        deviation.says,
+        transcript.of_failure(deviation.headline, deviation),
+        causes=frozenset({deviation.kind}),
+        cause=_cause([deviation], transcript),
+        step=WrongStep.from_exchange(deviation.exchange, deviation),
+        position=deviation.position,
+        title=scene.title,
+        goal=scene.goal,
+    )
 
 
 def of_scene(
@@ -149,7 +177,7 @@ def _of_scene(
         more = observations.describe(names, is_explained=bool(waits))
         if broken.missed and not (more or is_waiting):
             more = [f"It never happened that {broken.missed}."]
-    says = failures.with_remarks(observed, more)
+    says = (deviations[0].headline if deviations else "") or failures.with_remarks(observed, more)
     return FailedCheck(
         scene.name,
         "liveness" if is_waiting else None,
@@ -256,7 +284,7 @@ def _of_finding(
     figure_2 = _describe(deviations) or PROPERTY_RULES.get(finding.property, "")
     failed, blamed = reference.exchanges.get(finding.position), deviations
     if finding.property == "program" and (failed := players.context.rejected) is not None:
-        blamed = [each for each in deviations if can_lead_to_error(each, failed)]
+        blamed = [each for each in deviations if can_lead_to_error(each, failed) or each.kind == TOO_SHORT]
     step = (
         WrongStep.from_exchange(blamed[0].exchange, blamed[0])
         if blamed
@@ -264,6 +292,8 @@ def _of_finding(
         if failed
         else None
     )
+    if step is not None and not step.answer and (wrong := _WRONG_FIELD.search(finding.says)):
+        step = replace(step, what=_FIELD_VALUES.get(wrong[1], "message"))
     if isinstance(finding.says, Phrase) and failures.is_kind(finding.says, Found.not_live):
         finding = replace(finding, says=failures.STALLED(**finding.says.values))
     log = transcript.of_failure(finding.says, blamed[0] if blamed else None)

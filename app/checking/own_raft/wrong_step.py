@@ -38,6 +38,8 @@ _VARIABLES: Final = {
     **dict.fromkeys(("election timer", "heartbeat timer"), ("answer.timers",)),
 }
 """The Python attributes and the answer's fields behind each compared value. All other values are about messages."""
+AFTER_WRONG_MATCH: Final = ("retry", "matchIndex", "new entries", "commitIndex")
+"""The values that a leader gets wrong if its matchIndex does not start at 0."""
 Row = tuple[str, str]
 
 

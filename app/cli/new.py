@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Final
 
 from app.cli.files import print_error
+from app.common import shell
 
 BAD_INPUT: Final = 2
 STARTERS: Final = "own_raft"
@@ -57,6 +58,7 @@ def execute(args: argparse.Namespace) -> int:
         print_error(f"orbital-raft: cannot write {folder}: {error.strerror or error}")
         return BAD_INPUT
     print(f"{folder} is ready. Begin with {folder / 'README.md'}. BRIEFS.md has the rules of each stage.")
+    print(f"To test it: cd {shell.quote(str(folder))}; orbital-raft test --watch")
     return 0
 
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 import argparse
 import json
 import os
-import shutil
-import sys
-from collections.abc import Iterable, Sequence
+import re
+from collections.abc import Sequence
+from contextlib import chdir
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -17,16 +17,14 @@ from typing import TYPE_CHECKING, Final
 from app.cli.argument_types import whole_number
 from app.cli.dask_option import add_dask_option, pool_of
 from app.cli.files import FileError, check_writable, not_started, print_error, read_bytes, write_text
-from raft_core import ENGINE_VERSION
+from app.cli.progress import ProgressLine
 
 if TYPE_CHECKING:
-    from concurrent.futures import Executor
-
+    from app.checking.own_raft.console import Console
     from app.checking.own_raft.live import FailedRun
+    from app.checking.own_raft.projects import StudentProject
     from app.checking.own_raft.results import FailedCheck
-    from app.checking.own_raft.running import RunPlan, StageReport
-    from app.checking.own_raft.stage import Stage
-    from app.checking.own_raft.wrong_step import WrongStep
+    from app.checking.own_raft.running import RunPlan
 
 FAILED: Final = 1
 BAD_INPUT: Final = 2
@@ -41,11 +39,14 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         "test",
         help="test your own Raft: your program plays the servers",
         description=(
-            "Runs PROGRAM as the servers of a simulated cluster, stage by stage. What breaks is "
-            "made as short as it can be. Exit code 0: nothing failed, 1: a stage failed, 2: bad usage, or the program "
-            "cannot be started. Options stand before PROGRAM; everything from there on is its own command line."
+            "Runs your program as the servers of a simulated cluster, stage by stage. Without PROGRAM, it builds the "
+            "project in this folder and shows the first failure. With PROGRAM, --json or --keep-going, it reports "
+            "every check. Exit code 0: nothing failed, 1: a stage or the build failed, 2: bad usage, or the program "
+            "cannot be started. Options come before PROGRAM; everything from there on is its own command line."
         ),
     )
+    parser.add_argument("--verbose", action="store_true", help="show all details of the first failure")
+    parser.add_argument("--no-build", action="store_true", help="test the project as it was last built")
     stages = parser.add_mutually_exclusive_group()
     stages.add_argument("--stage", metavar="NAME", help="only the stages up to this one (all)")
     stages.add_argument("--only", metavar="NAME", help="only this stage")
@@ -64,41 +65,111 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument("--json", metavar="OUT", help="write the report as JSON")
     parser.add_argument("--out", type=Path, metavar="DIR", help="write each counterexample into DIR, as script and log")
     afterwards = parser.add_mutually_exclusive_group()
+    afterwards.add_argument("--watch", action="store_true", help="test the project again whenever a file is saved")
     afterwards.add_argument("--lab", action="store_true", help="open the first failure in the lab, run by PROGRAM")
     afterwards.add_argument("--replay", metavar="SCRIPT", help="instead, play one script and tell it line by line")
     parser.add_argument(MIT, dest="mit", metavar="FOLDER", help="instead of PROGRAM, a solution of MIT's Raft lab")
-    parser.add_argument("program", metavar="PROGRAM", nargs="?", help="your program")
+    parser.add_argument("program", metavar="PROGRAM", nargs="?", help="your program (the project in this folder)")
     parser.add_argument("arguments", metavar="ARG", nargs=argparse.REMAINDER, help="what it is started with")
-    parser.set_defaults(execute=execute)
+    parser.set_defaults(execute=execute, parser=parser)
 
 
 def execute(args: argparse.Namespace) -> int:
-    """Run the stages and return the exit code."""
+    """Find the program, test it, and return the exit code."""
+    from app.checking.own_raft.projects import StudentProject
+    from app.checking.own_raft.selection import SelectionError, select
+    from app.cli.program_command import CommandError, describe_missing_project, find_command, take_options
+
+    try:
+        if args.program is not None and args.mit is not None:
+            raise CommandError(f"name either a PROGRAM or {MIT} FOLDER")
+        named: tuple[str, ...] = () if args.mit is None else (MIT, args.mit)
+        if args.program is not None:
+            options = re.findall(r"--[\w-]+", args.parser.format_usage())
+            named = take_options(find_command((args.program, *args.arguments)), options, args)
+        if args.watch and (named or _wants_report(args)):
+            raise CommandError("--watch finds and builds the program. In its folder, run: orbital-raft test --watch")
+        select(args.stage, args.only, args.check)
+        if named:
+            return _test(args, named)
+        if (project := StudentProject.around(Path())) is None:
+            raise CommandError(describe_missing_project())
+    except (CommandError, SelectionError) as error:
+        return _refuse(error)
+    return _test_project(args, project)
+
+
+def _refuse(error: Exception) -> int:
+    for line in f"orbital-raft: {error}".split("\n"):
+        print_error(line)
+    return BAD_INPUT
+
+
+def _wants_report(args: argparse.Namespace) -> bool:
+    return bool(args.json or args.keep_going or args.cluster)
+
+
+def _test_project(args: argparse.Namespace, project: StudentProject) -> int:
+    """Build a project and test it in its folder, once or after each change."""
+    from app.cli.test_runs import repeat_options, selection_options
+    from app.cli.watch import watch
+
+    if project.folder != Path.cwd():
+        args.json, args.replay = (name and str(Path(name).absolute()) for name in (args.json, args.replay))
+        args.out = args.out and args.out.absolute()
+    with chdir(project.folder):
+        if args.watch:
+            more = ["--workers", str(args.workers), *["--verbose"] * args.verbose]
+            more += ["--out", str(args.out)] if args.out else []
+            options = [*selection_options(args), *repeat_options(args), *more]
+            watch(project, lambda: not _build_project(args, project), options)
+            return FAILED
+        return _build_project(args, project) or _test(args, project.command, is_short=not _wants_report(args))
+
+
+def _build_project(args: argparse.Namespace, project: StudentProject) -> int:
+    """Build a project, print why that has failed, and return the exit code."""
+    from app.checking.own_raft.projects import BuildError
+    from app.checking.own_raft.summary import format_build_error
+
+    if args.no_build:
+        return 0
+    progress = ProgressLine(is_quiet=True)
+    progress.show("Building ..")
+    try:
+        project.build()
+    except BuildError as error:
+        progress.print([str(error)] if args.verbose else format_build_error(str(error)))
+        return FAILED
+    except OSError as error:
+        progress.clear()
+        print_error(f"orbital-raft: {not_started(error.filename or 'the compiler', error)}. See README.md.")
+        return BAD_INPUT
+    progress.clear()
+    return 0
+
+
+def _test(args: argparse.Namespace, named: tuple[str, ...], *, is_short: bool = False) -> int:
+    """Run the stages and return the exit code. `named` is the program as the user gave it."""
+    from app.checking.own_raft.console import Console
     from app.checking.own_raft.mit.errors import LabBuildError
     from app.checking.own_raft.mit.wording import LabWording
     from app.checking.own_raft.process import Timeouts
-    from app.checking.own_raft.remote import ProgramFiles
-    from app.checking.own_raft.report import document
     from app.checking.own_raft.running import RunPlan
-    from app.checking.own_raft.selection import SelectionError, select
+    from app.checking.own_raft.selection import select
     from app.checking.own_raft.starter_wording import StarterWording, uses_starter
     from app.checking.own_raft.trial import Program
     from app.checking.own_raft.typed_starters import find_project
     from app.checking.own_raft.typed_wording import TypedWording
+    from app.cli.test_runs import locate_step, repeat_options, run_until_failure
 
-    if (args.program is None) == (args.mit is None):
-        print_error(f"orbital-raft: name either a PROGRAM or {MIT} FOLDER")
-        return BAD_INPUT
-    named = (args.program, *args.arguments) if args.mit is None else (MIT, args.mit)
+    stages, check = select(args.stage, args.only, args.check)
     try:
-        stages, check = select(args.stage, args.only, args.check)
         program = Program(
             named if args.mit is None else _build(Path(args.mit), is_replay=args.replay is not None), Timeouts()
         )
-    except (SelectionError, LabBuildError) as error:
-        for line in f"orbital-raft: {error}".split("\n"):
-            print_error(line)
-        return BAD_INPUT
+    except LabBuildError as error:
+        return _refuse(error)
     if args.mit is not None:
         # The lab has no membership changes.
         stages = tuple(stage for stage in stages if stage.needs != "change") or stages
@@ -116,34 +187,47 @@ def execute(args: argparse.Namespace) -> int:
         check_writable(args.json)
         if args.out is not None:
             args.out.mkdir(parents=True, exist_ok=True)
-        with pool_of(args, ProgramFiles.from_command(program.command).find_problem if args.cluster else None) as pool:
-            reports = _run(plan, named, args.out, pool.executor)
-        if args.json is not None:
-            report = document(named, args.seed, reports)
-            write_text(args.json, json.dumps(report, ensure_ascii=False, indent=1))
+        locate = partial(locate_step, program.command)
+        console = Console(named, repeat_options(args), args.out, plan.wording, locate, names_program=not is_short)
+        failures = run_until_failure(args, plan, console) if is_short else _report(args, plan, named, console)
     except FileError as error:
         print_error(f"orbital-raft: {error}")
         return BAD_INPUT
     except OSError as error:
         print_error(f"orbital-raft: {not_started(program.command[0], error)}")
         return BAD_INPUT
-    _warn_about_crates(program.command)
+    if not (is_short and failures):
+        _warn_about_crates(program.command)
     if args.lab:
-        _open_lab(program.command, reports)
-    return FAILED if any(report.state == "failed" for report in reports) else 0
+        _open_lab(program.command, failures)
+    return FAILED if failures else 0
 
 
-def _open_lab(command: tuple[str, ...], reports: list[StageReport]) -> None:
+def _report(args: argparse.Namespace, plan: RunPlan, named: tuple[str, ...], console: Console) -> list[FailedCheck]:
+    """Run every check, write the JSON report if it is wanted, and return the failures."""
+    from app.checking.own_raft.remote import ProgramFiles
+    from app.checking.own_raft.report import document
+    from app.cli.test_runs import run_all
+
+    with pool_of(args, ProgramFiles.from_command(plan.program.command).find_problem if args.cluster else None) as pool:
+        reports = run_all(plan, named, console, pool.executor)
+    if args.json is not None:
+        write_text(args.json, json.dumps(document(named, args.seed, reports), ensure_ascii=False, indent=1))
+    return [check for report in reports for check in report.failures]
+
+
+def _open_lab(command: tuple[str, ...], failures: Sequence[FailedCheck]) -> None:
     """Serve the first failure until Ctrl+C, with a port and a folder of its own, because another lab may be running."""
     from app.checking.own_raft.live import LOOPBACK, GuestProgram
+    from app.cli.test_runs import locate_step
     from app.common.settings import Settings
     from app.server.serving import serve
 
-    check = next((check for report in reports for check in report.failures if check.script), None)
+    check = next((check for check in failures if check.script), None)
     if check is None or check.script is None:
         print("There is no failed run to open in the lab.")
         return
-    failure = failed_run(check, _locate(command, check.step) if check.step is not None else ())
+    failure = failed_run(check, locate_step(command, check.step) if check.step is not None else ())
     with TemporaryDirectory(prefix="orbital-raft-") as folder:
         settings = Settings(host=LOOPBACK[0], port=0, data_dir=Path(folder), log_level="warning")
         serve(settings, guest=GuestProgram(command, failure=failure))
@@ -158,13 +242,6 @@ def failed_run(check: FailedCheck, code: Sequence[str]) -> FailedRun:
     says = " ".join(filter(None, (check.says, check.waits, "" if check.cause else check.figure_2)))
     cause, position = (check.cause.says, check.step.position) if check.cause and check.step else ("", None)
     return FailedRun(check.script or "", title, says, check.position, cause, tuple(code), position)
-
-
-def _locate(command: tuple[str, ...], step: WrongStep) -> list[str]:
-    from app.checking.own_raft.reported_lines import locate_reported
-    from app.checking.own_raft.source_lines import locate_in_subprocess
-
-    return locate_in_subprocess(command, step) or locate_reported(command, step)
 
 
 def _warn_about_crates(command: tuple[str, ...]) -> None:
@@ -182,75 +259,6 @@ def _build(folder: Path, *, is_replay: bool) -> tuple[str, ...]:
     built = build(folder, print_error)
     print(*built.summary(), sep="\n", flush=True)
     return built.readable_command if is_replay else built.command
-
-
-def _run(plan: RunPlan, named: tuple[str, ...], out: Path | None, executor: Executor | None) -> list[StageReport]:
-    """Run the stages, and print each result as soon as it is known. `named` is the program as the user gave it."""
-    from app.checking.own_raft.console import Console
-    from app.checking.own_raft.earlier_failures import EarlierFailures
-    from app.checking.own_raft.running import STOPPED, StageRunner
-
-    console = Console(named, _options(plan), out, plan.wording, partial(_locate, plan.program.command))
-    progress = ProgressDisplay()
-
-    def show(lines: Iterable[str]) -> None:
-        progress.clear()
-        for line in lines:
-            print(line, flush=True)
-
-    def fails(stage: Stage, check: FailedCheck) -> None:
-        path = console.path_of(stage, check)
-        if path is not None and check.script is not None:
-            write_text(str(path), check.script)
-            if check.log:
-                write_text(str(path.with_suffix(".jsonl")), check.log)
-        show(console.failure(stage, check))
-
-    print(f"These are the tests of Orbital Raft {ENGINE_VERSION}.", file=sys.stderr)
-    if len(plan.stages) > 2 and not plan.check:
-        hint = "To run only one stage or check, use --only STAGE or --check NAME."
-        print(f"Each script runs once first, and then the stages run in full. {hint}", file=sys.stderr)
-    runner = StageRunner(plan, progress.start, fails, EarlierFailures.load(named, plan.seed), executor)
-    reports = []
-    for report in runner.stages():
-        reports.append(report)
-        if report.says != STOPPED:
-            show(console.stage(report, runner.profile))
-    if any(report.says == STOPPED for report in reports):
-        show(["The run stops here, because the program could not answer. --keep-going runs the other checks anyway."])
-    show(console.total(reports, is_partial=bool(plan.check) or not plan.crashes))
-    return reports
-
-
-def _options(plan: RunPlan) -> list[str]:
-    """Return the options that another run needs to find the same failures."""
-    options = ["--seed", str(plan.seed)] if plan.seed != DEFAULT_SEED else []
-    options += ["--schedules", str(plan.schedules)] if plan.schedules != DEFAULT_SCHEDULES else []
-    return options if plan.crashes else [*options, "--no-crashes"]
-
-
-class ProgressDisplay:
-    """A progress display on stderr: a single updating line on a terminal, otherwise one line per check."""
-
-    def __init__(self) -> None:
-        self._rewrites = sys.stderr.isatty()
-        self._width = 0
-
-    def start(self, stage: Stage, check: str) -> None:
-        """Show that a check has started."""
-        says = f"{stage.name}: {check} .."
-        self.clear()
-        if self._rewrites:
-            # A line that has wrapped cannot be erased.
-            says = says[: shutil.get_terminal_size().columns - 1]
-            self._width = len(says)
-        print(says, end="" if self._rewrites else "\n", file=sys.stderr, flush=True)
-
-    def clear(self) -> None:
-        """Erase the progress line with spaces, because the older console of Windows prints escape sequences."""
-        if self._width:
-            print(f"\r{' ' * self._width}\r", end="", file=sys.stderr, flush=True)
-            self._width = 0
 
 
 def _replay(name: str, plan: RunPlan, out: Path | None) -> int:

@@ -297,7 +297,6 @@ def test_unusable_go_is_explained(tmp_path, capsys, monkeypatch, version, expect
     assert expected in said
 
 
-@pytest.mark.parametrize("arguments", [[], ["--mit-6.5840", ".", "python3"]])
-def test_either_a_program_or_a_folder_is_needed(capsys, arguments):
-    assert main(["test", *arguments]) == 2
+def test_a_program_and_a_folder_exclude_each_other(capsys):
+    assert main(["test", "--mit-6.5840", ".", "python3"]) == 2
     assert "name either a PROGRAM or --mit-6.5840 FOLDER" in capsys.readouterr().err

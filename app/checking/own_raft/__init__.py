@@ -2,5 +2,5 @@
 
 Read `running` first: it runs each `stage` against a program. `trial` runs the scripts and schedules in `processes`,
 each script as an `attempt` that proves its `situation`. `verdict` explains a failure, and `console` and `report` write
-the results.
+the results. In a student's folder, `projects` builds the program, `first_failure` runs it, and `summary` writes less.
 """

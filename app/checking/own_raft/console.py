@@ -39,7 +39,8 @@ MAX_FOLDED: Final = 6
 class Console:
     """A formatter that remembers what it has shown. `options` are those that a repeated run needs.
 
-    `locate` returns the lines of the program that are responsible for a step.
+    `locate` returns the lines of the program that are responsible for a step. Unless it `names_program`, the
+    commands that it suggests rely on finding the project.
     """
 
     def __init__(
@@ -49,10 +50,13 @@ class Console:
         out: Path | None,
         wording: Wording | None = None,
         locate: Callable[[WrongStep], list[str]] = lambda step: [],
+        *,
+        names_program: bool = True,
     ) -> None:
         self._wording = wording or Wording()
         self._locate = locate
         self._command = command
+        self._tested = command if names_program else ()
         self._options = options
         self._out = out
         self._causes: set[str] = set()
@@ -102,14 +106,14 @@ class Console:
             if check.log:
                 page = ["import", str(path.with_suffix(".jsonl")), "--out", str(path.with_suffix(".html"))]
                 yield f"  To look at it: orbital-raft {shell.join(page)}"
-            replay = ["--only", stage.name, "--replay", str(path), *self._command]
+            replay = ["--only", stage.name, "--replay", str(path), *self._tested]
             yield f"  Line by line: orbital-raft test {shell.join(replay)}"
         name = SCHEDULES if check.name.endswith(SCHEDULES) else _title(check)
         one = ["--check", name.replace(" ", "-")] if stage.name != "talk" else []
         again = ["orbital-raft", "test", "--only", stage.name, *one, *self._options]
         if check.script is not None:
-            yield f"  Play it in the lab: {shell.join([*again, '--lab', *self._command])}"
-        yield f"  Again: {shell.join([*again, '--out', str(self._out or 'found'), *self._command])}"
+            yield f"  Play it in the lab: {shell.join([*again, '--lab', *self._tested])}"
+        yield f"  Again: {shell.join([*again, '--out', str(self._out or 'found'), *self._tested])}"
 
     def stage(self, report: StageReport, profile: Profile) -> Iterator[str]:
         """Yield the lines for a finished stage."""
@@ -147,7 +151,7 @@ class Console:
 
     def _next_step(self, reports: Sequence[StageReport], *, is_partial: bool) -> str:
         def command(*words: str) -> str:
-            return shell.join(["orbital-raft", *words, *self._command])
+            return shell.join(["orbital-raft", *words, *(self._tested if words[0] == "test" else self._command)])
 
         for state, advice in (("failed", "fix the first failure of"), ("incomplete", "let more checks run in")):
             if name := next((report.stage.name for report in reports if report.state == state), None):

@@ -40,6 +40,9 @@ COMPARE: Final = 'Compare your design with "What the tests assume" in docs/refer
 RETRY: Final = ", which failed last time"
 STOPPED: Final = "the run stopped, because the program could not answer"
 
+QuickRun = tuple[Stage, StageScript | None, Broken | None]
+"""A single run of a script, or of a schedule if the script is None, with its failure."""
+
 
 @dataclass(slots=True)
 class StageReport:
@@ -169,10 +172,15 @@ class StageRunner:
                 self._record(stage, scene, broken, self._explanations.explain(self._processes, stage, scene, broken))
                 return
 
-    def _quick_runs(self, stages: Sequence[Stage]) -> Iterator[tuple[Stage, StageScript | None, Broken | None]]:
-        scripts = [(stage, scene) for stage, scene in quickest_first(stages) if self._plan.check in ("", scene.name)]
-        scripts = [(stage, scene) for stage, scene in scripts if not self.profile.skips_scene(scene)]
-        for stage, scene in scripts:
+    def _quick_runs(self, stages: Sequence[Stage]) -> Iterator[QuickRun]:
+        yield from self._retries(stages)
+        for (stage, runs), own in groupby(self._quick_scripts(stages), key=lambda pair: (pair[0], pair[1].runs)):
+            self._begins(stage, "each long script once" if runs else "each script once")
+            for _, scene in own:
+                yield stage, scene, self._first_run(stage, scene).broken
+
+    def _retries(self, stages: Sequence[Stage]) -> Iterator[QuickRun]:
+        for stage, scene in self._quick_scripts(stages):
             if (seed := self._earlier.get(stage.name, scene.name)) is not None:
                 self._begins(stage, f"{scene.title}{RETRY}")
                 yield stage, scene, try_once(self._processes, stage, scene, seed).broken
@@ -181,10 +189,10 @@ class StageRunner:
             if number is not None and number < self._plan.schedules:
                 self._begins(stage, f"schedule {number}{RETRY}")
                 yield stage, None, self._schedules(stage, range(number, number + 1)).broken
-        for (stage, runs), own in groupby(scripts, key=lambda pair: (pair[0], pair[1].runs)):
-            self._begins(stage, "each long script once" if runs else "each script once")
-            for _, scene in own:
-                yield stage, scene, self._first_run(stage, scene).broken
+
+    def _quick_scripts(self, stages: Sequence[Stage]) -> list[tuple[Stage, StageScript]]:
+        scripts = [(stage, scene) for stage, scene in quickest_first(stages) if self._plan.check in ("", scene.name)]
+        return [(stage, scene) for stage, scene in scripts if not self.profile.skips_scene(scene)]
 
     def _stage(self, stage: Stage) -> StageReport:
         if self._fatal is not None:

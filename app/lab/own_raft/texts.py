@@ -75,8 +75,7 @@ class OwnRaftTexts(Texts):
     ask_for_editor = Text("This server does not offer the editor. The person who runs it can turn it on:")
     in_terminal = Text("In a terminal")
     create_project = Text(
-        "These commands create a project and test it. There are also starters for rust, go, java and cpp, each with "
-        "its test command in its README."
+        "These commands create a project and test it. There are also starters for rust, go, java and cpp."
     )
     install_first = Text(
         "Install Orbital Raft first: ask your instructor for its address, and run pip install git+ADDRESS."

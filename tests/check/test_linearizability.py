@@ -11,8 +11,10 @@ import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
+from app.checking.histories.history import FileHistory
+from app.checking.histories.reasons import explain_result
 from raft_core.check import PENDING, Call, linearizable
-from raft_core.check.counterexample import shrink
+from raft_core.check.counterexample import Counterexample, shrink
 from raft_core.check.history import apply_command
 from raft_core.check.linearizability import find_order, search_keys
 from raft_core.check.linearizability_search import UNTOUCHED
@@ -245,7 +247,7 @@ def exhaustive(calls: Sequence[Call], initial: str | None = None) -> bool:
 
 @pytest.mark.slow
 def test_shortcuts_change_no_verdict_and_counterexamples_are_valid() -> None:
-    draw, violations = random.Random(1), 0  # noqa: S311 - test data
+    draw, violations, explained = random.Random(1), 0, 0  # noqa: S311 - test data
     for _ in range(1_500):
         calls = random_history(draw)
         is_linearizable = exhaustive(calls)
@@ -256,7 +258,13 @@ def test_shortcuts_change_no_verdict_and_counterexamples_are_valid() -> None:
             assert set(found.calls) <= set(calls)
             assert not exhaustive(found.calls)
             assert found.impossible in found.calls
+            explained += bool(explain_result(found, FileHistory(calls)))
+        # Only a result that is impossible gets a reason.
+        for each in calls if is_linearizable else ():
+            if each.completed != PENDING:
+                assert not explain_result(Counterexample(calls, each, False), FileHistory(calls))
     assert 200 < violations < 1_300
+    assert explained > violations / 2
 
 
 @pytest.mark.slow
@@ -313,3 +321,21 @@ def test_too_many_possibilities_return_unknown() -> None:
     for number in range(1, 14):
         search = search.invoked(number, Command("append", "x", str(number)))
     assert search.completed(0, "impossible").verdict == "unknown"
+
+
+@pytest.mark.parametrize(
+    ("steps", "reason"),
+    [
+        ("put a, put b, get a", "b overwrote a before this read began."),
+        ("put a, put? b, get b, get a", "b had replaced a before this read began, as an earlier read shows."),
+        ("put? a, get a, put b, get a", "b overwrote a before this read began."),
+        ("put a, get b", "No operation that may have taken effect wrote b before this read ended."),
+        ("append a, append b, get a", "The append of b ended before this read began, but the result lacks it."),
+    ],
+)
+def test_an_impossible_read_gets_its_reason_in_one_sentence(steps: str, reason: str) -> None:
+    calls = []
+    for place, (op, value) in enumerate(map(str.split, steps.split(", "))):
+        written, result = (None, value) if op == "get" else (value, None)
+        calls.append(call(op.rstrip("?"), written, 2 * place, PENDING if "?" in op else 2 * place + 1, result))
+    assert explain_result(shrink(calls), FileHistory(calls)) == reason

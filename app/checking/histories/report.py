@@ -6,6 +6,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from app.checking.histories.history import FileHistory, InjectedFault, format_value
+from app.checking.histories.reasons import explain_result
 from app.common import shell
 from raft_core.check import PENDING, Call
 from raft_core.check.counterexample import Counterexample
@@ -30,7 +31,7 @@ def format_counterexample(counterexample: Counterexample, history: FileHistory) 
         yield f"  (after {len(calls) - MAX_ROWS:,} earlier operations, which are also needed)"
     shown = [call for call in calls[:-MAX_ROWS] if call is counterexample.impossible] + calls[-MAX_ROWS:]
     yield from _table(shown, ["<- impossible" if call is counterexample.impossible else "" for call in shown], history)
-    for remark in list_remarks(counterexample, history):
+    for remark in filter(None, [explain_result(counterexample, history), *list_remarks(counterexample, history)]):
         yield ""
         yield remark
 

@@ -8,6 +8,7 @@ from typing import Final
 import orjson
 
 from app.checking.histories.history import FileHistory
+from app.checking.histories.reasons import explain_result
 from app.checking.histories.report import describe_call, describe_fault_time, list_remarks
 from app.common.languages import ENGLISH
 from app.lab.offline.page import inline_script, standalone_page
@@ -51,7 +52,8 @@ def page_of_history(history: FileHistory, counterexample: Counterexample | None,
         }
         for fault in history.faults
     ]
-    data = orjson.dumps({"operations": operations, "faults": faults}).decode().replace("<", "\\u003c")
+    reason = printable(explain_result(counterexample, history)) if counterexample else ""
+    data = orjson.dumps({"operations": operations, "faults": faults, "reason": reason}).decode().replace("<", "\\u003c")
     remarks = list_remarks(counterexample, history) if counterexample else []
     if counterexample and counterexample.ignores_initial:
         remarks.insert(0, "That is so whatever the value was before them.")

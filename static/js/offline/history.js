@@ -19,8 +19,8 @@ const ROWS = 24;
 const MAX_INLINE_LENGTH = 12;
 const MAX_RESULT_LENGTH = 36;
 
-/** @type {{operations: Operation[], faults: Fault[]}} */
-const { operations, faults } = JSON.parse(document.getElementById("history")?.textContent ?? "");
+/** @type {{operations: Operation[], faults: Fault[], reason: string}} */
+const { operations, faults, reason } = JSON.parse(document.getElementById("history")?.textContent ?? "");
 const root = /** @type {HTMLElement} */ (document.getElementById("chart"));
 const keys = [...new Set(operations.map(({ key }) => key))].sort(new Intl.Collator("en", { numeric: true }).compare);
 const contradiction = operations.filter(({ isMarked }) => isMarked);
@@ -126,7 +126,7 @@ function drawChart(shown) {
       to: each.to ?? each.from + .5,
       isUnknown: each.to === null,
       unknownLabel: t("unknown outcome"),
-      mark: each.isImpossible ? t("No order of the red operations explains this result.") : undefined,
+      mark: each.isImpossible ? reason || t("No order of the red operations explains this result.") : undefined,
     })),
   ];
   return historyChart(...placeInSlots(spans.sort((one, other) => one.from - other.from)));

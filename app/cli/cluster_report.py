@@ -114,10 +114,11 @@ def _leave_evidence(cluster: Cluster, checks: RecordChecks, time_s: float) -> No
     violations = checks.violations.values()
     time_s = min((each.time_s for each in violations), default=time_s)
     try:
-        page = write_page(cluster.record, time_s, [each.cause for each in violations if each.cause])
+        causes = [each.cause for each in violations if each.cause]
+        page = write_page(cluster.record, time_s, causes, cluster.data.command or ())
     except ClusterError as error:
         tell(f"There is no page: {error}.")
     else:
-        tell(f"The page is {page.path}")
+        tell(*filter(None, [page.code]), f"The page is {page.path}")
         if page.findings:
             tell(f"This opens it at the broken property: {page.url}")

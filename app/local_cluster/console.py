@@ -118,7 +118,7 @@ def _change_links(cluster: Cluster, directive: str) -> str:
 
 def _show(cluster: Cluster) -> str:
     try:
-        page = write_page(cluster.record)
+        page = write_page(cluster.record, command=cluster.data.command or ())
     except ClusterError as error:
         return f"There is no page: {error}."
     if shell.has_screen():

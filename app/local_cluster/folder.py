@@ -25,14 +25,14 @@ class DataFolder:
     def __init__(self, path: Path, size: int, command: Sequence[str] | None) -> None:
         self._path = path
         self._manifest = {"version": VERSIONS[-1], "servers": size, "built_in": command is None}
-        self._command = None if command is None else list(command)
+        self.command = None if command is None else list(command)
         self._has_data = any(path.glob(f"*/{DISK}")) and (path / MANIFEST).exists()
-        self._writer = self._read_writer() if self._has_data else self._command
+        self._writer = self._read_writer() if self._has_data else self.command
 
     @property
     def warning(self) -> str:
         """The warning about data that another command has written, or ""."""
-        if self._writer in (None, self._command):
+        if self._writer in (None, self.command):
             return ""
         says = f"{self._path} has the data of another command: {shell.join(self._writer or ())}"
         return f"{says}. One program cannot use the data of another. {ADVICE}."
@@ -42,14 +42,14 @@ class DataFolder:
         """The advice for a server that has failed, if the folder may be the reason, or ""."""
         if self.warning:
             return f"The likely cause: {self.warning}"
-        if self._has_data and self._command is not None:
+        if self._has_data and self.command is not None:
             says = f"If another program, or another version of this one, has written {self._path}"
             return f"{says}, that is the likely cause. {ADVICE}."
         return ""
 
     def claim(self, *, has_started: bool) -> None:
         """Write the manifest. It names the command only once that `has_started` with the data. Raises OSError."""
-        manifest = self._manifest | {"command": self._command if has_started else self._writer}
+        manifest = self._manifest | {"command": self.command if has_started else self._writer}
         temporary = self._path / f"{MANIFEST}.new"
         temporary.write_text(json.dumps(manifest), encoding="utf-8")
         temporary.replace(self._path / MANIFEST)

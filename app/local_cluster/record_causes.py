@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass
 from typing import Final
 
+from app.local_cluster.record_code import StateChange
 from app.local_cluster.record_state import RESTATED
 from raft_core.check.finding import Finding, named_entries
 from raft_core.event import BecameLeader, ElectionStarted, EntriesTruncated, VoteGranted
@@ -32,8 +33,8 @@ OF_ENTRIES: Final = (
     "monotonic_commit",
 )
 
-Description = tuple[str, Callable[[Finding], bool]]
-"""The description of a broken rule, and a function that returns whether it explains a finding."""
+Description = tuple[str, Callable[[Finding], bool], StateChange]
+"""The description of a broken rule, a function that returns whether it explains a finding, and the wrong change."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -43,6 +44,7 @@ class BrokenRule:
     time_us: int
     says: str
     explains: Callable[[Finding], bool]
+    change: StateChange
 
     def __str__(self) -> str:
         return f"The probable cause: at {self.time_us / 1e6:.3f} s, {self.says}"
@@ -79,7 +81,7 @@ class CauseFinder:
             before, after = world.server(server).node, seen.world.server(server).node
             if knows_logs and _has_lost_snapshot(seen.line, before):
                 says = f"{after.name} restarted without its snapshot and its log up to index {before.snapshot.index}"
-                broken.append((f"{says}, which must be on disk (Figure 2, §7).", _is_about_entries))
+                broken.append((f"{says}, which must be on disk (Figure 2, §7).", _is_about_entries, StateChange.SAVES))
                 # A replay cannot undo a snapshot, so from here on its logs are not those of the program.
                 knows_logs = False
             if seen.line.note != RESTATED:
@@ -105,7 +107,11 @@ class CauseFinder:
                 votes, needed = sorted({node.id, *event.votes}), majority(len(node.configuration.voters))
                 if len(votes) < needed and self._elections.get(node.id) == term:
                     says = f"{node.name} became leader of term {term} with only the votes of {server_names(votes)}."
-                    yield f"{says} A majority is {needed} (§5.2).", _in_term(term, node.id, *OF_ELECTIONS)
+                    yield (
+                        f"{says} A majority is {needed} (§5.2).",
+                        _in_term(term, node.id, *OF_ELECTIONS),
+                        StateChange.WINS,
+                    )
         for candidate in sorted(chosen) if term else ():
             yield from self._check_second_vote(node, candidate)
             if knows_logs and "RequestVote" in received:
@@ -116,11 +122,12 @@ class CauseFinder:
         first, starts = self._votes.setdefault((voter.id, term), (candidate, self._starts[voter.id]))
         if first != candidate:
             says = f"{voter.name} voted for {SERVER_NAMES[candidate]} in term {term}, after it had voted for "
-            rule = "A server has one vote in a term (§5.2)."
+            rule, change = "A server has one vote in a term (§5.2).", StateChange.VOTES
             if starts < self._starts[voter.id]:
                 rule = "It restarted in between, and currentTerm and votedFor must survive that (Figure 2)."
+                change = StateChange.SAVES
             explains = _in_term(term, None, "election_safety", "one_vote_per_term")
-            yield f"{says}{SERVER_NAMES[first]}. {rule}", explains
+            yield f"{says}{SERVER_NAMES[first]}. {rule}", explains, change
 
 
 def _check_candidate(voter: Node, candidate: Node, request: LoggedMessage) -> Iterator[Description]:
@@ -136,7 +143,7 @@ def _check_candidate(voter: Node, candidate: Node, request: LoggedMessage) -> It
     claimed = request.prev_term or 0, request.prev_index or 0
     if claimed >= own:
         rule = f"The mistake is in {candidate.name}'s request, which named {_format_entry(*claimed)} as its last entry."
-    yield f"{says} {rule}", _in_term(voter.current_term, candidate.id, "leader_completeness")
+    yield f"{says} {rule}", _in_term(voter.current_term, candidate.id, "leader_completeness"), StateChange.VOTES
 
 
 def _has_lost_snapshot(line: Observation, before: Node) -> bool:
@@ -156,10 +163,11 @@ def _check_log(seen: Seen, before: Node, after: Node) -> Iterator[Description]:
                 yield (
                     f"{after.name} restarted without {removed} of its log, which must be on disk (Figure 2).",
                     explains,
+                    StateChange.SAVES,
                 )
             elif request and (first > after.log.last_index or after.log.term_at(first) == before.log.term_at(first)):
                 says = f"{after.name} removed {removed} from its log, although no entry from {request.source}"
-                yield f"{says} conflicted there. Only a conflict allows that (§5.3).", explains
+                yield f"{says} conflicted there. Only a conflict allows that (§5.3).", explains, StateChange.EDITS_LOG
     if request is not None and request.prev_index is not None and request.count is not None:
         yield from _check_request(seen, before, after, request, request.prev_index, request.prev_index + request.count)
 
@@ -173,19 +181,23 @@ def _check_request(
         says = f"{name} accepted an AppendEntries from {request.source}"
         if request.term is not None and request.term < before.current_term:
             says += f" of term {request.term}, although it was in term {before.current_term}. It must refuse (§5.1)."
-            yield says, _names_entry(range(prev + 1, last + 1))
+            yield says, _names_entry(range(prev + 1, last + 1)), StateChange.ACCEPTS
         elif prev > before.log.base_index and request.prev_term not in (None, before.log.term_at(prev)):
             says += f" that follows {_format_entry(request.prev_term or 0, prev)}, although it had no such entry."
-            yield f"{says} It must refuse (§5.3).", _names_entry(range(old + 1, last + 1), after.id)
+            yield (
+                f"{says} It must refuse (§5.3).",
+                _names_entry(range(old + 1, last + 1), after.id),
+                StateChange.ACCEPTS,
+            )
     leader = seen.world.server(server_number(request.source)).node
     says = f"{name} raised its commitIndex to {new}, although the AppendEntries from {request.source}"
     if request.commit is not None and new > max(old, request.commit):
         says += f" had leaderCommit {request.commit}. A follower commits no more than its leader (Figure 2)."
-        yield says, _names_entry(range(max(old, request.commit) + 1, new + 1), after.id)
+        yield says, _names_entry(range(max(old, request.commit) + 1, new + 1), after.id), StateChange.FOLLOWS_COMMIT
     # Committing beyond the request does harm only if the entries there are not the leader's.
     elif new > max(old, last, leader.log.base_index - 1) and leader.log.term_at(new) != after.log.term_at(new):
         says += f" ended at index {last}. A follower commits only up to the request's last entry (Figure 2)."
-        yield says, _names_entry(range(max(old, last) + 1, new + 1), after.id)
+        yield says, _names_entry(range(max(old, last) + 1, new + 1), after.id), StateChange.FOLLOWS_COMMIT
 
 
 def _in_term(term: int, leader: ServerId | None, *properties: str) -> Callable[[Finding], bool]:

@@ -218,6 +218,8 @@ def test_a_wrong_raft_fails_and_leaves_its_folder_and_a_page(right, wrong, fault
     part = re.search(rf"At [\d.]+ s, {broken}: .* \((part-\d+\.jsonl), line \d+\)", said)[1]
     page = Path(re.search(r"The page is (.*)", said)[1])
     assert ("whose log was less up to date" in said) == (broken == "leader_completeness")
+    line = "(self.commit_index = n)" if broken == "commit_backing" else "(self.voted_for = sender)"
+    assert re.search(rf"at my_raft.py:\d+ {re.escape(line)}", said)
     assert "<!doctype html>" in page.read_text(encoding="utf-8").lower()
     assert (page.parents[1] / "S1" / "stderr.log").exists()
     assert main(["import", str(page.with_name(part))]) == 1

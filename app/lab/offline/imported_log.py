@@ -117,8 +117,8 @@ def page_of_run(
     return offline_page(told, _origin(log, observed, name, program, notes), []), observed
 
 
-def page_of_record(log: ObservedLog, name: str, remarks: Mapping[int, str]) -> str:
-    """Return the page for a log that the lab has recorded, with `remarks` for Why by position. Raises LogError."""
+def page_of_record(log: ObservedLog, name: str, remarks: Mapping[int, str], command: str) -> str:
+    """Return the page for the record of a `command`'s servers, with `remarks` for Why by position. Raises LogError."""
     observed = Observed(log)
     told = render_log(observed, name)
     # The user has not written these lines, so words come first.
@@ -127,7 +127,7 @@ def page_of_record(log: ObservedLog, name: str, remarks: Mapping[int, str]) -> s
         if line.starts:
             # What a server has lost in a restart would be described as a truncation or a commit.
             row["headline"] = f"{line.node} restarted."
-    return offline_page(told, _origin(log, observed, name), [])
+    return offline_page(told, _origin(log, observed, name, command=command), [])
 
 
 def recording_of_log(text: str, name: str) -> str:
@@ -139,7 +139,7 @@ def recording_of_log(text: str, name: str) -> str:
 
 
 def _origin(
-    log: ObservedLog, observed: Observed, name: str, program: str = "", notes: Sequence[str] = ()
+    log: ObservedLog, observed: Observed, name: str, program: str = "", notes: Sequence[str] = (), command: str = ""
 ) -> PageOrigin:
     """Describe a log that has been played to its end."""
     nodes = {SERVER_NAMES[number]: node for node, number in observed.servers.items() if number <= MAX_SERVERS}
@@ -164,6 +164,7 @@ def _origin(
         notes,
         log.causes,
         indices,
+        command,
     )
     return PageOrigin(name, 0, int(time()), imported)
 

@@ -91,6 +91,7 @@ class Imported:
     makes no more progress. `program` is the lesson's name for the implementation. `failed` is the test's failure
     message, and `mistake` the position at which the page then opens. `notes` say what was not read. `causes`
     describe the panics in the log. `indices` maps a position, as text, to the log index that is shown there.
+    `command` names the program of a real cluster.
     """
 
     form: str
@@ -105,6 +106,7 @@ class Imported:
     notes: Sequence[str] = ()
     causes: Sequence[str] = ()
     indices: Mapping[str, int] = field(default_factory=dict)
+    command: str = ""
 
 
 @dataclass(slots=True, frozen=True)

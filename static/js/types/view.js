@@ -119,9 +119,10 @@
  * violations. If it has more than nine servers, only those in `nodes` are drawn. `waits` explains why the run makes no
  * progress at its end. `causes` describe the panics in the log. `program` is the lesson's name for the program that
  * wrote the log, or "" outside a lesson. `indices` has the log index that the finding at a position is about.
+ * `command` names the program of a real cluster.
  * @typedef {{program: string, form: string, nodes: Record<string, string>, judged: string[], findings: number,
  *   servers: number, waits: string[], failed?: string, mistake?: number, notes?: string[], causes?: string[],
- *   indices?: Record<number, number>}} Imported
+ *   indices?: Record<number, number>, command?: string}} Imported
  */
 
 /**

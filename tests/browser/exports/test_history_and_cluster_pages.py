@@ -31,7 +31,7 @@ def test_a_stale_read_is_marked_inside_the_band_of_its_partition(page, tmp_path)
     open_history(page, tmp_path, FORMS["maps"](DURING_A_PARTITION), 1)
     rows = page.locator(".history-row")
     expect(rows).to_contain_text(["put register 1", "n1 is cut off", "put register 2", "get register → 1"])
-    expect(rows.last).to_contain_text("No order of the red operations explains this result.")
+    expect(rows.last).to_contain_text("2 overwrote 1 before this read began.")
     band = page.locator(".history-band").bounding_box()
     before, _, _, read = (bar.bounding_box() for bar in page.locator(".history-bar").all())
     assert before["x"] + before["width"] < band["x"] < read["x"]
@@ -64,14 +64,17 @@ def test_a_linearizable_history_can_be_paged_through_by_key(page, tmp_path):
 
 
 def test_the_page_of_real_servers_opens_at_the_entry_with_the_cause_and_the_terminals_clock(page, tmp_path):
+    (program := tmp_path / "my_raft.py").write_text("if is_free:\n    self.voted_for = sender\n", encoding="utf-8")
     with closing((servers := Servers(tmp_path)).record):
         vote_for_a_worse_log(servers)
         [violation] = find_violations(servers).values()
-        page.goto(write_page(servers.record).url)
+        page.goto(write_page(servers.record, command=("python3", str(program))).url)
+    expect(page.get_by_text("my_raft.py ran as real servers")).to_be_attached()
     expect(page.get_by_role("columnheader", name="41", exact=True)).to_be_in_viewport()
     inspector = page.get_by_role("complementary", name="Inspector")
     expect(inspector.locator(".ev-h")).to_contain_text(f"{violation.time_s:.3f} s")
     expect(inspector.locator(".why-p")).to_contain_text("at 40.013 s, S2 voted for S3, whose log was less up to date")
+    expect(inspector.locator(".why-p")).to_contain_text("votes at my_raft.py:2 (self.voted_for = sender)")
     expect(inspector.get_by_text('{"node":"S3"')).to_be_hidden()
     inspector.get_by_text("The line in the record").click()
     expect(inspector.get_by_text('{"node":"S3"')).to_be_visible()

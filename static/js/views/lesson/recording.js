@@ -92,6 +92,9 @@ function introductionOf({ recorded }) {
       "A recorded session in one file. Play it, step through it, and ask why anything happened. You cannot change it.",
     );
   }
+  if (imported.command) {
+    return t("{program} ran as real servers, and this is their record.", { program: imported.command });
+  }
   if (!imported.program) {
     return imported.failed
       ? t("This run failed a test. {says} Click an event: Why shows what your program decided beside Figure 2.", {

@@ -74,7 +74,7 @@ def test_a_server_joins_as_a_learner_is_promoted_and_removed(lab: Lab) -> None:
     lab.expect_time_to_pass(2)
 
     choose(lab, "S6", "Remove this server…")
-    lab.page.get_by_role("menuitem", name="Remove it and leave it running").click()
+    lab.page.get_by_role("menuitem", name="Leave S6 running").click()
     says(lab, "S6", "not a member")
 
 

@@ -245,6 +245,8 @@ export function createLessonPanel(root, draw, send, read) {
    */
   function toRead() {
     if (questionBox.isOpen) return questionBox.node;
+    const feedback = questionBox.node.querySelector(".feedback");
+    if (feedback?.checkVisibility() && hiddenBelow(body, feedback) > 0) return feedback;
     return blockingReason(status, acts) ? acts.ready : text.end;
   }
 

@@ -102,6 +102,8 @@ export class StageSpace {
     const othersBefore = others();
     this.client = null;
     this.hasTable = Boolean(this.#table?.offsetHeight);
+    // The band at the top comes and goes with the headline, while the stage keeps its size.
+    for (const headline of this.#root.querySelectorAll(".headline")) this.#observe(headline);
     const top = parseFloat(getComputedStyle(this.#root).getPropertyValue("--stage-top")) || 0;
     const before = this.current;
     if (width !== before.width || height !== before.height || top !== before.top) this.#boxes.clear();

@@ -62,6 +62,7 @@ function describeStuck({ servers }, { informed, obstacle, may_have_leader }) {
   if (up.length === 0) return t("Every server is down.");
   const { isOne, ...few } = shortfall(quorums, obstacle === "down" ? up : working);
   const majority = { share: outOfVoters(quorums, (one) => one.needed) };
+  const sizes = new Set(up.map((id) => servers[id].configuration.voters.length).filter(Boolean));
   const reason = {
     down: isOne
       ? t("Only {share} is up, and a majority is {needed}.", few)
@@ -69,6 +70,8 @@ function describeStuck({ servers }, { informed, obstacle, may_have_leader }) {
     disks: t("Only {share} can store entries, and a majority is {needed}.", few),
     links: working.length < up.length
       ? t("No server reaches {share} that can store entries.", majority)
+      : sizes.size > 1
+      ? t("No server reaches a majority of its own voters.")
       : t("No server reaches a majority, which is {share}.", majority),
     logs: t("No server that reaches a majority can get its votes."),
   }[obstacle ?? "links"];

@@ -10,7 +10,8 @@ import { t, tc } from "../../words/translate.js";
 const MARK_TEXTS = {
   counted: "✓",
   refused: tc("column", "refused"),
-  waiting: tc("column", "not yet"),
+  // "Not yet" would read as "not yet a voter".
+  waiting: tc("column", "voter"),
   voter: tc("column", "voter"),
   learner: t("learner"),
 };

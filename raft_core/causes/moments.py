@@ -59,9 +59,8 @@ def action_at(history: History, position: int, *servers: ServerId) -> CausalMome
     links = [event for event in step.events if isinstance(event, (LinkCut, LinkHealed, LinkChanged))]
     # The servers with the most changed links are the smaller side of a partition, and come first.
     ends = Counter(server for link in links for server in (link.source, link.target))
-    shown = tuple(
-        dict.fromkeys([*(server for server, _ in ends.most_common()), *(servers or filter(None, [step.cause.server]))])
-    )
+    servers = servers or tuple(filter(None, [step.cause.server]))
+    shown = tuple(dict.fromkeys([*(server for server, _ in ends.most_common()), *servers]))
     says = _describe_action(step)
     return CausalMoment(position, step.time_us, "action", says, shown, directive=step.cause.directive)
 

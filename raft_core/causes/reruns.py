@@ -59,7 +59,7 @@ class Reruns:
                     needed[position] = True
                 else:
                     spare.append(position)
-        # Some actions stand in for each other, such as three writes of which any two make a log long enough.
+        # Some actions can replace each other, such as three writes of which any two make a log long enough.
         if len(spare) > 1 and self.has_steps and (yield from self._is_needed(harm, *spare)):
             omitted = spare[:1]
             for position in spare[1:]:

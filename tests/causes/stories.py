@@ -22,7 +22,7 @@ def check_story(run, answer):
     unnamed = set(actions) - named
     for position in named - needed:
         is_request = actions[position].startswith(f"client {harm.command and harm.command.client_id} ")
-        # It stands in for actions that are not named.
+        # It replaces actions that are not named.
         assert is_request or prevents(run, harm, OtherRun.without(run, position, *unnamed)), actions[position]
     if any(moment.instead for moment in answer.moments):
         for name in run.world(harm.position).settings.variant:

@@ -317,3 +317,12 @@ def test_a_quorum_that_confirms_a_read_cites_the_section_on_reads():
 def test_a_leader_without_a_majority_is_not_called_one_of_two():
     run = run_of("cluster S1 S2 S3 S4 variant=half_is_enough; timeout S1; run until leader = S1")
     assert ask(run).question == HarmQuestions.leader_term()
+
+
+def test_a_shutdown_after_a_removal_leads_back_to_its_request():
+    run = run_of(f"{LED}; remove S3 then=shutdown; run 200ms; client c1 put x 1; run 100ms")
+    subject = Subject(run.branch.last_position, server=3)
+    answer = finish(find_answers(run, subject))[0]
+    (request,) = (each for each in answer.moments if each.directive)
+    assert request.directive == "remove S3 then=shutdown"
+    assert finish(play_alternative(run, subject, answer, Counterfactual(request.position))).run.world().server(3).up

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from raft_core.causes.history import find_event
 from raft_core.causes.run import Run
@@ -14,6 +14,9 @@ from raft_core.sim.client import Operation
 from raft_core.sim.intervention import Intervention, Isolate, Partition, SetSetting
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import MAX_SETTLE_STEPS, Recorded
+
+if TYPE_CHECKING:
+    from typing import Self
 
 MAX_EXTRA_TIMEOUTS: Final = 4
 MAX_EXTRA_STEPS: Final = 2_000
@@ -33,6 +36,7 @@ class OtherRun:
         self.original = original
         self.run = Run(session, branch, original.status.fork(session.world(branch)))
         self.impossible: list[str] = []
+        self._fork_position = position
         self._later = later
         self._delay_us = 0
         self._serials: dict[tuple[str, int], int] = {}
@@ -54,7 +58,7 @@ class OtherRun:
         return other
 
     @classmethod
-    def with_raft(cls, original: Run, decision: int, only: tuple[str, ...] = ()) -> "Work[OtherRun]":
+    def with_raft(cls, original: Run, decision: int, only: tuple[str, ...] = ()) -> "Work[Self]":
         """Prepare the run without its variants, or without `only` some, from just before the step at a position."""
         position, records = decision - 1, original.session.timeline.recorded(original.branch)
         yield from original.session.prepare_fork(original.branch, position)
@@ -71,15 +75,7 @@ class OtherRun:
     def repeat(self, last: int, until_us: int) -> Iterator[Step]:
         """Repeat the original's actions up to a position at their times, and continue until a time of the original."""
         while self._later and self._later[0].position <= last:
-            record = self._later.pop(0)
-            yield from self._advance_to(record)
-            if record.intervention is None:
-                yield from self._settle(record)
-                continue
-            step = self._intervene(record.intervention)
-            self._match_request(record, step)
-            if step is not None:
-                yield step
+            yield from self._repeat_next()
         yield from self._advance(until_us + self._delay_us)
 
     def play_on(self, request: Command | None = None) -> Iterator[Step]:
@@ -107,6 +103,20 @@ class OtherRun:
         """Return what has become of one of the original's requests, or None if it was not sent."""
         return self._requests.get((command.client_id, self.match(command).serial_number)) if command else None
 
+    def _repeat_next(self) -> Iterator[Step]:
+        record = self._later.pop(0)
+        yield from self._advance_to(record)
+        yield from self._do(record)
+
+    def _do(self, record: Recorded) -> Iterator[Step]:
+        if record.intervention is None:
+            yield from self._settle(record)
+            return
+        step = self._intervene(record.intervention)
+        self._match_request(record, step)
+        if step is not None:
+            yield step
+
     def _advance(self, until_us: int) -> Iterator[Step]:
         while step := self.run.session.advance(self.run.branch, until_us):
             yield self._add(step)
@@ -118,7 +128,7 @@ class OtherRun:
             yield from self._advance(time_us)
             return
         yield from self._advance(time_us - 1)
-        for position in range(record.position - 1, branch.fork_position, -1):
+        for position in range(record.position - 1, self._fork_position, -1):
             earlier = self.original.step(position)
             if earlier.time_us < record.time_us or earlier.cause.intervention or earlier.is_settling:
                 break

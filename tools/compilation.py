@@ -50,6 +50,7 @@ LEFT_OUT: Final = (
     "descriptions/",
     "status/",
     "text.py",
+    "timing/",
     "trace/read.py",
     "trace/texts.py",
     "units.py",

@@ -34,6 +34,18 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     instead.add_argument(
         "--why", type=int, metavar="EVENT", help="explain the event with this number instead of printing the transcript"
     )
+    instead.add_argument(
+        "--timing",
+        type=int,
+        metavar="EVENT",
+        help="move the action with this event number earlier and later, and print the outcomes instead",
+    )
+    parser.add_argument(
+        "--subject",
+        type=int,
+        metavar="EVENT",
+        help="with --timing: report on the request, election or membership change that began at this event",
+    )
     parser.set_defaults(execute=execute)
 
 
@@ -42,6 +54,9 @@ def execute(args: argparse.Namespace) -> int:
     from raft_core.script import MAX_BYTES, ScriptError, decode, parse, run, with_seed
     from raft_core.script.run import run_silently
 
+    if args.subject is not None and args.timing is None:
+        print_error("--subject needs --timing")
+        return 2
     name = "<stdin>" if args.file == "-" else args.file
     content, script = b"", None
     try:
@@ -50,11 +65,12 @@ def execute(args: argparse.Namespace) -> int:
         script = parse(decode(content, name), name)
         if args.seed is not None:
             script = with_seed(script, args.seed)
-        outcome = run(script, None if args.json else print) if args.why is None else run_silently(script)
+        has_question = args.why is not None or args.timing is not None
+        outcome = run_silently(script) if has_question else run(script, None if args.json else print)
         code = 0 if outcome.passed else 1
         if args.json:
             print(json.dumps(_result(name, code, script, outcome), indent=2))
-        elif args.why is not None and not _print_explanation(name, outcome, args.why):
+        elif has_question and not _answer(name, outcome, args):
             return 2
         _write(args, outcome)
     except (ScriptError, FileError) as error:
@@ -66,8 +82,25 @@ def execute(args: argparse.Namespace) -> int:
     return code
 
 
-def _print_explanation(name: str, outcome: Outcome, position: int) -> bool:
-    """Print why an event happened, and return whether the run has that event."""
+def _answer(name: str, outcome: Outcome, args: argparse.Namespace) -> bool:
+    """Print the answer to `--why` or `--timing`, and return whether the event has one."""
+    from app.cli.timing import print_sweep
+
+    position, last = args.timing if args.why is None else args.why, outcome.branch.last_position
+    if failure := outcome.failure:
+        print_error(f"{failure.place}: the run ended early, because '{failure.directive}' {failure.says}")
+    if not 1 <= position <= last:
+        events = f"its events are 1 to {last}" if last else "it has no events"
+        print_error(f"{name} has no event {position}: {events}")
+        return False
+    if args.why is None:
+        return print_sweep(name, outcome, position, args.subject)
+    _print_explanation(outcome, position)
+    return True
+
+
+def _print_explanation(outcome: Outcome, position: int) -> None:
+    """Print why an event happened."""
     from app.learning.explain.why import account
     from raft_core.causes.alternative import describe_with_raft
     from raft_core.causes.answer import find_answers
@@ -77,12 +110,6 @@ def _print_explanation(name: str, outcome: Outcome, position: int) -> bool:
     from raft_core.script.telling import clock
 
     session, branch = outcome.session, outcome.branch
-    if failure := outcome.failure:
-        print_error(f"{failure.place}: the run ended early, because '{failure.directive}' {failure.says}")
-    if not 1 <= position <= branch.last_position:
-        events = f"its events are 1 to {branch.last_position}" if branch.last_position else "it has no events"
-        print_error(f"{name} has no event {position}: {events}")
-        return False
     run = Run.judge(session, branch)
     for answer in finish(find_answers(run, Subject(position), limit=1)):
         print(answer.question, answer.says, sep="\n")
@@ -94,13 +121,12 @@ def _print_explanation(name: str, outcome: Outcome, position: int) -> bool:
                 print(f"The decision is event {moment.position}. {moment.instead}")
         if with_raft := describe_with_raft(run, answer):
             print(with_raft)
-        return True
+        return
     timeline = session.timeline
     step = timeline.step(branch, position)
     told = account(timeline.world(branch, position), step, None, timeline.explain(branch, position))
     directive = f" [{step.cause.directive}]" if step and step.cause.directive else ""
     print(f"{told.headline}{directive}", told.text, sep="\n")
-    return True
 
 
 def _write(args: argparse.Namespace, outcome: Outcome) -> None:

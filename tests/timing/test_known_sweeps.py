@@ -1,0 +1,157 @@
+"""The bands of runs whose borders are known, the limits of a move, and the command that prints them."""
+
+from itertools import islice
+from pathlib import Path
+
+import pytest
+
+from app.cli import main
+from raft_core.causes.work import finish
+from raft_core.timing import sweep as sweep_module
+from raft_core.timing.outcomes import judge_outcome
+from raft_core.timing.subjects import list_subjects
+from raft_core.timing.sweep import find_gesture, list_gestures
+from tests.timing.separate_runs import judge, prepare
+
+pytestmark = pytest.mark.slow
+
+CUT, CRASH = (Path(__file__).with_name(f"{name}-too-late.raft") for name in ("cut", "crash"))
+START = "cluster S1 S2 S3 seed=3 timing=classroom; timeout S1; run 3s; "
+
+
+def fill(script, directive, subject=""):
+    sweep = prepare(judge(script), directive, subject)
+    finish(sweep.fill())
+    return sweep.rows[0]
+
+
+def plan(script, directive):
+    """Return the first and last time of an action's range, without trying all of its moments."""
+    sweep = prepare(judge(script), directive)
+    row = sweep.rows[0]
+    next((None for _ in sweep.fill() if len(row.outcomes) > 1), None)
+    return row.bands[0].start_us, row.bands[-1].end_us
+
+
+def list_keys(row):
+    return [band.outcome.says.key.partition(".")[2] for band in row.bands]
+
+
+def test_the_command_prints_the_bands_of_a_cut(capsys):
+    assert main(["run", str(CUT), "--timing", "78"]) == 0
+    printed = capsys.readouterr().out
+    assert [" ".join(line.split()) for line in printed.splitlines() if line.startswith(" ")] == [
+        "2.553s 4.044s Harm: The client gets OK, but x = 2 is lost.",
+        "4.044s 5.553s The client gets OK, and x = 2 survives. [Border: S2 got x = 2.]",
+        "2.553s 4.044s The first attempt is dropped. The client retries and gets OK, and x = 2 survives.",
+        "4.044s 4.479s x = 2 survives, but the client gets OK only when it retries. [Border: S2 got x = 2.]",
+        "4.479s 5.553s The client gets OK, and x = 2 survives. [Border: S1 marked index 3 as committed.]",
+    ]
+    assert printed.count("every gap between two events") == 2
+
+
+def test_a_crash_between_the_request_and_its_answer_appends_twice():
+    sweep = prepare(judge(CRASH.read_text(encoding="utf-8")), "crash S1")
+    (changed, raft), work = sweep.rows, sweep.fill()
+    assert len(list(islice(work, 700))) == 700
+    assert changed.is_sample
+    assert list_keys(changed) == ["retried", "ran_twice", "acknowledged"], "a few moments already show every band"
+    finish(work)
+    assert [(band.start_us, band.outcome.harm) for band in changed.bands[1:]] == [
+        (3_752_684, "ran_twice"),
+        (4_478_888, None),
+    ]
+    assert changed.bands[1].border == "c1 asked to append 2 to x."
+    assert list_keys(raft) == ["retried", "survives_before_retry", "acknowledged"]
+    assert not changed.is_sample
+
+
+@pytest.mark.parametrize(
+    ("fault", "repair"), [("crash S3", "restart S3"), ("pause S3", "resume S3"), ("isolate S3", "heal")]
+)
+def test_a_fault_and_its_repair_do_not_pass_each_other(fault, repair):
+    script = f"{START}client c1 put x 1; run 100ms; {fault}; run 300ms; {repair}; run 2s"
+    assert plan(script, fault)[1] == 3_400_000
+    assert plan(script, repair)[0] == 3_100_000
+
+
+def test_actions_of_one_instant_keep_their_order_at_that_instant():
+    script = f"{START}crash S1; client c1 put x 1 to=S1; run 1s"
+    row = fill(script, "crash S1", "write")
+    assert list_keys(row)[:2] == ["unanswered", "survives_unanswered"]
+    assert row.bands[1].start_us == 3_000_001
+
+
+def test_a_drag_of_several_servers_is_one_action():
+    run = judge(f"{START}isolate S1; partition S1 S2 | S3; run 1s; snapshot S2")
+    _, drag = list_gestures(run)
+    assert [each.directive for each in drag] == ["isolate S1", "partition S1 S2 | S3"]
+    assert find_gesture(run, drag[0].position) == find_gesture(run, drag[1].position) == drag
+
+
+@pytest.mark.parametrize(
+    ("script", "subject"),
+    [
+        ("client c1 put x 1; run 100ms; crash S1; run 9s", "the request to write x = 1"),
+        ("client c1 put x 1; run 9s; crash S1", "the election for term 2"),
+        ("client c1 put x 1; run 100ms; timeout S2", "the election for term 2"),
+        ("isolate S3; run 9s; client c1 put x 1; run 2s; crash S2", "the request to write x = 1"),
+        ("remove S3; run 100ms; crash S1", "the change to the configuration S1 and S2"),
+    ],
+)
+def test_the_default_subject_is_the_one_under_way_or_closest(script, subject):
+    run = judge(START + script)
+    assert finish(list_subjects(run, list_gestures(run)[-1][-1].position))[0].name == subject
+
+
+def test_a_crash_through_a_joint_change():
+    row = fill(f"{START}reconfigure S2 S3 S4; run 100ms; crash S1", "crash S1")
+    assert list_keys(row)[0] == "change_refused"
+    assert list_keys(row)[-1] == "change_finishes"
+
+
+def test_an_action_that_starts_a_timer_is_only_sampled():
+    row = fill("cluster S1 S2 S3 seed=3 timing=classroom; run 2s; timeout S3; run 1s", "timeout S3")
+    assert row.is_sample
+    assert row.bands[0].outcome.says == "S3 wins the election for term 1."
+
+
+def test_a_move_into_a_settle_waits_for_its_end():
+    run = judge(f"{START}client c1 put x 1; settle; run 200ms; crash S1")
+    sweep, subject = prepare(run, "crash S1"), finish(list_subjects(run, run.branch.last_position))[0]
+    finish(sweep.fill())
+    (row,) = sweep.rows
+    assert list_keys(row) == ["retried", "acknowledged"]
+    assert row.bands[1].start_us == 3_000_000
+    assert judge_outcome(finish(sweep.play(row, 3_100_000)), subject, 0) == row.bands[1].outcome
+
+
+def test_a_sweep_stops_at_its_limit_and_leaves_the_run_alone(monkeypatch):
+    monkeypatch.setattr(sweep_module, "MAX_ROW_STEPS", 500)
+    run = judge(CUT.read_text(encoding="utf-8"))
+    sweep = prepare(run, "isolate S1")
+    assert sum(1 for _ in sweep.fill()) == 500
+    assert all(row.is_sample and row.bands for row in sweep.rows)
+    assert list(run.session.timeline.branches) == ["main"]
+
+
+def test_the_command_takes_another_subject(capsys, tmp_path):
+    (script := tmp_path / "crash.raft").write_text("cluster S1 S2 S3; timeout S1; client c1 put x 1; crash S3")
+    assert main(["run", str(script), "--timing", "3", "--subject", "1"]) == 0
+    printed = capsys.readouterr().out
+    assert "S1 wins the election for term 1." in printed
+    assert "--subject: 2 (the request to write x = 1)" in printed
+
+
+@pytest.mark.parametrize(
+    ("options", "error"),
+    [
+        ("--timing 77", "78 (isolate S1)"),
+        ("--timing 999", "its events are 1 to 129"),
+        ("--timing 78 --subject 5", "63 (the request to write x = 2)"),
+        ("--subject 63", "--subject needs --timing"),
+    ],
+)
+def test_the_command_says_which_events_it_takes(capsys, options, error):
+    assert main(["run", str(CUT), *options.split()]) == 2
+    assert error in capsys.readouterr().err

@@ -33,13 +33,13 @@ class DecisionSearch:
                 positions += batch
                 yield
             early = min(early, len(positions) - 1)
-            if early == late or not self._reruns.has_steps:
+            if early == late or not self._reruns.has_steps():
                 return None
             if (yield from self._is_early_enough(positions[early])):
                 break
             late, early = early, max(1, 2 * early)
         while early - late > 1:
-            if not self._reruns.has_steps:
+            if not self._reruns.has_steps():
                 return None
             middle = (late + early) // 2
             is_early = yield from self._is_early_enough(positions[middle])
@@ -52,7 +52,7 @@ class DecisionSearch:
     def find_assumption(self) -> Work[Recorded | None]:
         """Return the latest action that breaks one of Raft's assumptions, and without which there is no harm."""
         for record in reversed(self._records):
-            is_suspect = self._reruns.has_steps and isinstance(
+            is_suspect = self._reruns.has_steps() and isinstance(
                 record.intervention, (Wipe, ForceNewCluster, ChangeClock)
             )
             if is_suspect and (

@@ -40,7 +40,7 @@ def find_harm_at(run: Run, position: int) -> Harm | None:
         if (wrong.client, wrong.serial) not in known:
             return find_harm_to(run, wrong.client, wrong.serial, position)
     first = min(findings, key=lambda each: (not is_unsafe(each), PROPERTIES.index(each.property)), default=None)
-    return first and harm_of(run, first)
+    return harm_of(run, first) if first else None
 
 
 def find_latest_harm(run: Run, position: int) -> Harm | None:

@@ -27,9 +27,8 @@ class Reruns:
         self.records = [each for each in run.session.timeline.recorded(run.branch) if each.position <= position]
         self._steps_left = MIN_STEPS + MAX_RUN_LENGTHS * position
 
-    @property
     def has_steps(self) -> bool:
-        """Whether another repetition may start."""
+        """Return whether another repetition may start."""
         return self._steps_left > 0
 
     def prevents(self, harm: Harm, preparation: Work[OtherRun]) -> Work[bool]:
@@ -50,7 +49,7 @@ class Reruns:
         The latest actions are tried first, because they cost least. A gesture counts as its last action.
         """
         needed, spare, records = dict[int, bool](), list[int](), self.records[:]
-        while records and self.has_steps:
+        while records and self.has_steps():
             gesture = list_gesture(records)
             del records[-len(gesture) :]
             if gesture[-1].intervention is not None:
@@ -60,10 +59,12 @@ class Reruns:
                 else:
                     spare.append(position)
         # Some actions can replace each other, such as three writes of which any two make a log long enough.
-        if len(spare) > 1 and self.has_steps and (yield from self._is_needed(harm, *spare)):
+        if len(spare) > 1 and self.has_steps() and (yield from self._is_needed(harm, *spare)):
             omitted = spare[:1]
             for position in spare[1:]:
-                if self.has_steps and (yield from self._is_needed(harm, *omitted, position)):
+                if not self.has_steps():
+                    break
+                if (yield from self._is_needed(harm, *omitted, position)):
                     needed[position] = True
                 else:
                     omitted.append(position)
@@ -82,6 +83,6 @@ class Reruns:
         worlds = (self.run.world(position) for position in (0, *(each.position for each in self.records)))
         needed = []
         for name in dict.fromkeys(name for world in worlds for name in world.settings.variant if name not in known):
-            if self.has_steps and (yield from self.prevents(harm, OtherRun.with_raft(self.run, 1, (name,)))):
+            if self.has_steps() and (yield from self.prevents(harm, OtherRun.with_raft(self.run, 1, (name,)))):
                 needed.append(name)
         return needed

@@ -41,8 +41,8 @@ def answer_rows(
 ) -> list[dict[str, Any]]:
     """Answer a branch's first violations, its end, its servers there and the latest subjects, up to a limit."""
     last, rows, outcomes = run.branch.last_position, [], dict[Harm, str]()
-    harms = (*run.status.latest.harms, *run.checks.findings[:MAX_HARMS])
-    violations = [Subject(each.position) for each in harms]
+    harms = [Subject(each.position) for each in run.status.latest.harms]
+    violations = [*harms, *(Subject(each.position) for each in run.checks.findings[:MAX_HARMS])]
     servers = [Subject(last, each.id) for each in run.world().members()]
     for subject in list(dict.fromkeys([*violations, Subject(last), *servers, *reversed(subjects)]))[:limit]:
         answers = finish(find_answers(run, subject))

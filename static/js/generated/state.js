@@ -718,8 +718,8 @@
 /**
  * The verdicts on one position. `wrong_answers` covers the clients' recent requests.
  *
- * `doomed_writes` were confirmed, and are missing on a later leader, which has not yet replaced them. `harms` has all
- * that has gone wrong so far, the most important first.
+ * `doomed_writes` were confirmed, and are missing on the latest leader, which has not yet replaced them. `harms` has
+ * all that has gone wrong so far, the most important first.
  *
  * An imported log has no `availability` or `trouble`, because it does not show which servers are down or cut off.
  * @typedef {object} Status

@@ -70,7 +70,7 @@ function describeStuck({ servers }, { informed, obstacle, may_have_leader }) {
     disks: t("Only {share} can store entries, and a majority is {needed}.", few),
     links: working.length < up.length
       ? t("No server reaches {share} that can store entries.", majority)
-      : sizes.size > 1
+      : sizes.size > 1 && quorums.length === 1
       ? t("No server reaches a majority of its own voters.")
       : t("No server reaches a majority, which is {share}.", majority),
     logs: t("No server that reaches a majority can get its votes."),

@@ -107,8 +107,6 @@ class Acknowledgements:
         known = [f"{match.get(peer, 0)} for {SERVER_NAMES[peer]}" for peer in peers]
         if row.what == "commitIndex" and node.commit_index > was.commit_index and known:
             sentences.append(f"By the replies of this term, matchIndex has to be {', '.join(known)}.")
-        if row.reference == "leader" and node.configuration.is_voter(node.id):
-            sentences.append(f"One of these votes is {node.name}'s own.")
         if (index := node.configurations[-1][0]) > was.commit_index:
             sentences.append(
                 f"The voters are {server_names(voters)}, from index {index}: a server uses the latest configuration in "

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from typing import Final
 
 from raft_core.explain import Verdict
-from raft_core.ids import SERVER_NAMES, server_names
-from raft_core.messages import AppendEntries, AppendEntriesReply, Carrier, RequestVote
+from raft_core.ids import NOBODY, SERVER_NAMES, server_names
+from raft_core.messages import AppendEntries, AppendEntriesReply, Carrier, RequestVote, RequestVoteReply
 from raft_core.programs.commit_audit import NEVER_DECREASES
 from raft_core.programs.comparison import TIMER
 from raft_core.programs.exchange import Compared, Exchange
@@ -25,7 +25,12 @@ REMOVED_CANDIDATE: Final = (
     "A server that the latest configuration removes still stands for election until it knows that to be committed, "
     "without counting its own vote (dissertation 4.2.2)."
 )
+VOTE_RULE: Final = "A server stores the candidate as its vote, so that it refuses all others in that term (5.2)."
+RECORDED_VOTE: Final = "recorded vote"
+"""The value of a vote that was only granted. It leads to the line of the reply, and not to one that clears votedFor."""
 CLEARED_VOTE: Final = "votedFor in the new term"
+_COUNTED: Final = {"wins_election": "votes", "may_commit": "servers"}
+"""What a rule counts. Its clause leaves that to the rule's title, which a cause doesn't have."""
 _SENTENCES: Final = {
     ("vote granted", "yes"): "Your program granted the vote, but Figure 2 refuses it",
     ("vote granted", "no"): "Your program refused the vote, but Figure 2 grants it",
@@ -59,6 +64,14 @@ def keeps_old_vote(exchange: Exchange) -> bool:
     """Return whether a server has entered a new term with the vote of the previous one."""
     was, node = exchange.before, exchange.after
     return node.current_term > was.current_term and bool(was.voted_for) and node.voted_for == was.voted_for
+
+
+def grants_without_recording(exchange: Exchange) -> bool:
+    """Return whether a server has replied that it grants its vote, without setting votedFor to the candidate."""
+    node = exchange.after
+    grants = (reply for reply in exchange.sent if isinstance(reply, RequestVoteReply) and reply.vote_granted)
+    is_unrecorded = any(reply.term == node.current_term and reply.target != node.voted_for for reply in grants)
+    return is_unrecorded and node.voted_for in (NOBODY, exchange.before.voted_for)
 
 
 def explain_missing_vote(exchange: Exchange, comparison_of_logs: str) -> str:
@@ -116,6 +129,8 @@ def explain_difference(row: Compared, cause: object, was_in: int) -> str:
         return "A new candidate has only its own vote, which is no majority. Votes of earlier terms do not count (5.2)."
     if cause is None and row.what == "currentTerm":
         return "Each election timeout begins a new term, also for a server that is a candidate already (5.2)."
+    if cause is None and row.what == "votedFor":
+        return "A new candidate votes for itself, and has to record that vote like any other (5.2)."
     if row.what == "matchIndex":
         return "A request proves that the logs match up to its last entry, and no further (5.3)."
     if row.what == "votedFor" and isinstance(cause, Carrier) and not isinstance(cause, RequestVote):
@@ -148,6 +163,8 @@ def find_clause(verdicts: Sequence[Verdict], name: str) -> str:
                 continue
             if verdict.rule == rule and deciding is not None:
                 says = deciding.says[:1].upper() + deciding.says[1:]
+                if rule in _COUNTED:
+                    says = says.replace(" needed", f" {_COUNTED[rule]} needed")
                 return f"{says} ({deciding.citation})."
     if name == "commitIndex":
         return "A leader commits the highest index of its own term that a majority has acknowledged (5.3)."

@@ -13,12 +13,15 @@ from raft_core.programs.comparison import TIMER, Comparison, compare, sent_messa
 from raft_core.programs.deferred_messages import DeferredMessages
 from raft_core.programs.departures import (
     CLEARED_VOTE,
+    RECORDED_VOTE,
     REMOVED_CANDIDATE,
+    VOTE_RULE,
     describe_difference,
     explain_difference,
     explain_late_commit,
     explain_missing_vote,
     find_clause,
+    grants_without_recording,
     keeps_old_vote,
 )
 from raft_core.programs.difference_kinds import does_less, index_of, is_pre_vote, kind_of, withholds_vote
@@ -53,7 +56,7 @@ class Reference:
         self._configurations = RemovedConfigurations()
         self._timeouts = EqualTimeouts()
         self._units = TimerUnits()
-        self._votes = VoteReplies()
+        self.votes = VoteReplies()
         self._commits = CommitAudit()
         self._deferred = DeferredMessages()
         self._explains = explains
@@ -105,7 +108,7 @@ class Reference:
         self._match_before[was.id] = match.copy()
         self.latest = comparison
         self._acknowledgements.note(exchange)
-        self._votes.note(exchange)
+        self.votes.note(exchange)
         reads_disk = self._reads_disks and not has_lost_snapshot
         if reads_disk and isinstance(player, Player) and (rows := self.disks.note(exchange, player)):
             self.latest = _extend(comparison, exchange, rows)
@@ -174,7 +177,10 @@ class Reference:
         kind, is_cautious = kind_of(row, exchange), does_less(row, cause, was, node)
         # After a sentence about the program, the rule's own "it" would seem to mean the program.
         clause = clause.replace("Its last entry", "The candidate's last entry").replace("It was", "The vote was")
-        if isinstance(cause, RequestVote) and withholds_vote(row, cause):
+        if row.what == "votedFor" and grants_without_recording(exchange):
+            differs, clause, is_cautious = "Your program granted the vote, but never recorded it", VOTE_RULE, False
+            row = replace(row, what=RECORDED_VOTE)
+        elif isinstance(cause, RequestVote) and withholds_vote(row, cause):
             clause = explain_missing_vote(exchange, clause)
             if keeps_old_vote(exchange):
                 row = Compared(CLEARED_VOTE, SERVER_NAMES[was.voted_for], SERVER_NAMES[NOBODY])
@@ -198,15 +204,21 @@ class Reference:
             clause = " ".join(filter(None, (clause, self._acknowledgements.describe_count(row, was, node))))
         deviation = Deviation(exchange, row, differs, clause, kind, index_of(row, cause), is_cautious)
         if (row.yours, row.reference) == ("leader", "candidate"):
-            deviation = self._votes.explain_early_win(deviation)
+            deviation = self.votes.explain_early_win(deviation)
         elif (row.what, row.yours) == (TIMER, "stopped"):
             deviation = replace(deviation, headline=f"If {node.name}'s election fails, it never starts another one.")
         self.deviations.append(deviation)
+        self._note_if_legal(world, deviation)
+
+    def _note_if_legal(self, world: World, deviation: Deviation) -> None:
+        """Excuse a deviation that Raft allows, and remember one that it allows if the program catches up."""
+        exchange, is_cautious = deviation.exchange, deviation.is_cautious
+        was, node, cause = exchange.before, exchange.after, exchange.cause
         is_sticky = is_cautious and isinstance(cause, RequestVote) and self._has_live_leader(world, was)
         if is_sticky or (exchange.timer == "election" and is_pre_vote(cause, was, node, exchange.sent)):
             self._legal.add((deviation.position, deviation.kind))
-        elif is_cautious and row.what in ("commitIndex", "role"):
-            self._delayed.append((deviation, was_in))
+        elif is_cautious and deviation.what in ("commitIndex", "role"):
+            self._delayed.append((deviation, was.current_term))
 
     def _has_live_leader(self, world: World, node: Node) -> bool:
         """Return whether a server may ignore candidates, because it has just heard from a leader (diss. 4.2.3)."""

@@ -21,7 +21,17 @@ def test_uncounted_votes_give_no_misleading_hint():
     check = first_failure(student('m["voteGranted"]', 'm.get("vote_granted")'), "election", "somebody leads")
     assert check.says == "After 5 s nobody leads."
     assert "role is candidate, but by Figure 2 it is leader" in check.cause.says
+    assert "3 of the 3 votes needed" in check.cause.says
+    assert "The replies seem to have no effect. Check that their handler runs for the message type" in check.cause.says
+    assert "own" not in check.cause.says
     assert not check.waits
+
+
+def test_a_majority_that_is_too_large_is_not_blamed_on_the_handler():
+    text = student("len(self.votes) > len(self.servers) // 2", "len(self.votes) == len(self.servers)")
+    cause = first_failure(text, "election", "another leads after a crash").cause.says
+    assert "your majority isn't too large" in cause
+    assert "no effect" not in cause
 
 
 def test_a_hint_is_given_if_the_cause_agrees_with_it():

@@ -17,6 +17,7 @@ from raft_core.check import Finding
 from raft_core.ids import ServerId
 from raft_core.programs import failures
 from raft_core.programs.comparison import TIMER
+from raft_core.programs.departures import RECORDED_VOTE
 from raft_core.programs.disk_audit import ON_DISK, SNAPSHOT_DATA
 from raft_core.programs.exchange import Deviation, Exchange
 from raft_core.programs.reference import Reference
@@ -26,7 +27,17 @@ from raft_core.programs.requirements import SENT
 MAX_DEVIATIONS: Final = 4
 _ELECTION_PROPERTIES: Final = frozenset({"election_safety", "one_vote_per_term", "leader_term", "monotonic_term"})
 _ELECTION_VALUES: Final = frozenset(
-    {"currentTerm", "votedFor", "vote granted", "role", "term sent", TIMER, SNAPSHOT_SERVERS, SERVERS_SENT}
+    {
+        "currentTerm",
+        "votedFor",
+        RECORDED_VOTE,
+        "vote granted",
+        "role",
+        "term sent",
+        TIMER,
+        SNAPSHOT_SERVERS,
+        SERVERS_SENT,
+    }
 )
 
 
@@ -74,7 +85,7 @@ def find_suspects(reference: Reference, finding: Finding | None) -> list[Deviati
     for _, each in sorted(ranked, key=lambda pair: (pair[0], not _reaches(pair[1], involved), pair[1].position)):
         if each.position <= end and _can_break(each, broken):
             first.setdefault(each.kind, each)
-    return list(first.values())[:MAX_DEVIATIONS]
+    return [reference.votes.explain_missed_win(each) for each in first.values()][:MAX_DEVIATIONS]
 
 
 def is_flood(finding: Finding) -> bool:

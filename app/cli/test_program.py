@@ -178,7 +178,7 @@ def _test(args: argparse.Namespace, named: tuple[str, ...], *, is_short: bool = 
     if args.mit is not None:
         plan = replace(plan, wording=LabWording())
     elif uses_starter(program.command):
-        plan = replace(plan, wording=StarterWording())
+        plan = replace(plan, wording=StarterWording(Path(program.command[-1]).read_bytes()))
     elif project := find_project(program.command):
         plan = replace(plan, wording=TypedWording(project.starter))
     if args.replay is not None:

@@ -51,7 +51,7 @@ def run_tests(
     """
     program = SourceProgram(COMMAND, Timeouts(), source)
     stages, _ = select(last_stage, None, None)
-    plan = RunPlan(program, stages, SEED, stops=True, wording=StarterWording())
+    plan = RunPlan(program, stages, SEED, stops=True, wording=StarterWording(source))
     console = Console(COMMAND, (), None)
     is_retrying = False
 

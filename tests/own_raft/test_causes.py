@@ -198,7 +198,7 @@ def test_a_wrong_key_of_a_membership_entry_is_named_with_the_right_one():
 
 def test_an_error_is_a_plain_sentence():
     assert first_failure(student("def peers(self):", "def peers(self)"), "talk").says.startswith("Python cannot read")
-    assert first_failure(student("self.term += 1", "1 / 0"), "talk").says.endswith("timer had run out.")
+    assert first_failure(student("self.term += 1", "1 / 0"), "talk").says.endswith("timer had expired.")
 
 
 def test_the_stages_are_worth_what_they_were_in_stored_reports():

@@ -59,5 +59,5 @@ def test_an_error_from_within_the_python_starter_gets_advice():
     error = failures.RAISED("TypeError: Object of type set is not JSON serializable")
     assert StarterWording().message(crash_at(INPUTS[1], error)) == (
         "S1: it raised TypeError: Object of type set is not JSON serializable. Send, save and report only numbers, "
-        "strings, lists and dictionaries. Its election timer had run out."
+        "strings, lists and dictionaries. The server's election timer had expired."
     )

@@ -128,9 +128,9 @@ def test_a_failure_has_what_the_program_printed():
     ("handler", "code", "says"),
     [
         ("__init__(self, start)", "1 / 0", "in __init__)."),
-        ("on_election_timer(self)", "1 / 0", "Its election timer had run out."),
+        ("on_election_timer(self)", "1 / 0", "The server's election timer had expired."),
         ("on_request(self, command)", "1 / 0", 'A client had asked for "c1/1'),
-        ("on_message(self, sender, message)", "1 / 0", "It had received from S"),
+        ("on_message(self, sender, message)", "1 / 0", "The server had received from S"),
         ("on_election_timer(self)", "self.answer['x'] = {1}", "only numbers, strings, lists and dictionaries"),
     ],
 )

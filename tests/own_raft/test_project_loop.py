@@ -99,10 +99,15 @@ def test_the_projects_of_every_release_are_recognized(tmp_path):
             "S1 became leader with 2 votes, and needs 3.\n",
             "len(self.votes) >=",
         ),
-        (('m["voteGranted"]', 'm["granted"]'), "KeyError: 'granted'. It had received", 'm["granted"]'),
+        (('m["voteGranted"]', 'm["granted"]'), "KeyError: 'granted'. The server had received", 'm["granted"]'),
+        (
+            ("self.send(sender, ", "self.send(sender, {}, "),
+            'Call send like this: self.send("S2", type=',
+            "self.send(sender, {}",
+        ),
         (("def last(self):", "def last(self)"), "SyntaxError", "def last(self)"),
     ],
-    ids=["milliseconds", "seconds", "heartbeat", "majority", "wrong field", "syntax"],
+    ids=["milliseconds", "seconds", "heartbeat", "majority", "wrong field", "wrong call", "syntax"],
 )
 def test_a_beginners_mistake_gets_its_cause_and_its_line(project, capsys, change, says, line):
     write(project, *change)

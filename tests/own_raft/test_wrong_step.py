@@ -146,7 +146,7 @@ def test_the_terminal_shows_the_step_and_names_the_line(tmp_path, capsys):
 @pytest.mark.slow
 def test_an_exception_is_followed_by_its_message(tmp_path, capsys):
     said = printed(tmp_path, capsys, slipped("self.votes.add(sender)", "1 / 0"), "--only", "talk")
-    assert "division by zero\n It had received from S" in said
+    assert "division by zero\n The server had received from S" in said
     assert '"voteGranted":true}.\n' in said
 
 

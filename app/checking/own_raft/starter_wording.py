@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Any, Final, cast
@@ -12,6 +13,9 @@ from typing import Any, Final, cast
 from app.checking.own_raft.process import shown
 from app.checking.own_raft.processes import MAX_SHOWN_INPUT
 from app.checking.own_raft.profile import REASONS
+from app.checking.own_raft.results import FailedCheck
+from app.checking.own_raft.stage import StageScript
+from app.checking.own_raft.starter_mistakes import advise_on_arguments, advise_on_effect, advise_on_spelling
 from app.checking.own_raft.wording import Values, Wording
 from raft_core.check.texts import Found
 from raft_core.phrase import Phrase, Text
@@ -29,6 +33,7 @@ ADVICE: Final = {
     "apply() got multiple values for argument 'index'": (
         'Your entries have their own "index", so write self.apply(**entry).'
     ),
+    "send() got multiple values for argument 'to'": 'The first argument is the receiver, so leave out the field "to".',
     "is not JSON serializable": "Send, save and report only numbers, strings, lists and dictionaries.",
 }
 """The advice for errors that Python reports from within the starter, by a part of Python's message."""
@@ -43,17 +48,22 @@ def uses_starter(command: Sequence[str]) -> bool:
 
 
 class StarterWording(Wording):
-    """The terms of the starter's `protocol.py`. A typed starter's subclass replaces the attributes."""
+    """The terms of the starter's `protocol.py`. A typed starter's subclass replaces the attributes.
+
+    With the program's `source`, each failure also names the attributes that it misspells.
+    """
 
     reasons = REASONS | STARTER_REASONS
     titles = TITLES
+    is_python = True
     constructor = "__init__"
     start_timer = "self.set_timer(election=self.election_timeout)"
     restores = "calls self.restore"
     reports_snapshot = "sets self.last_included_index and self.last_included_term (a Server calls self.tell_snapshot)"
     first_entry = "Index 1 is self.log[0]. A Server reports each change with self.tell_log."
 
-    def __init__(self) -> None:
+    def __init__(self, source: str | bytes = "") -> None:
+        self._source = source
         beyond_log = (failures.APPLIES_BEYOND_LOG, failures.SNAPSHOT_BEYOND_LOG, Found.commit_index_beyond_log)
         self.table = {
             failures.WITH_INPUT: self._with_occasion,
@@ -79,15 +89,20 @@ class StarterWording(Wording):
             return super().message(cast("str", says.values["failure"]))
         return super().message(says)
 
+    def failure(self, check: FailedCheck, scene: StageScript | None) -> FailedCheck:
+        check = super().failure(check, scene)
+        advice = advise_on_spelling(self._source)
+        return replace(check, says=" ".join([failures.as_sentence(check.says), *advice])) if advice else check
+
     def occasion(self, line: bytes) -> str:
         """Return a sentence that names the input at which the program failed, or "" if that would not help."""
         match json.loads(line):
             case {"start": _}:
                 return ""
             case {"timer": name}:
-                return f"Its {name} timer had run out."
+                return f"The server's {name} timer had expired."
             case {"receive": {"from": sender, "message": message}}:
-                return f"It had received from {sender}: {_as_json(message)}."
+                return f"The server had received from {sender}: {_as_json(message)}."
             case {"request": command}:
                 return f"A client had asked for {_as_json(command)}."
             case other:
@@ -95,12 +110,15 @@ class StarterWording(Wording):
 
     def _with_occasion(self, values: Values) -> str:
         says, line = values["failure"], values["line"].encode()
-        return " ".join(filter(None, (says, self.occasion(line), _advise(says, json.loads(line))))).rstrip()
+        says = " ".join(filter(None, (says, self.occasion(line))))
+        advice = (self.is_python and advise_on_effect(says)) or _advise(says, json.loads(line))
+        return f"{says} {advice}".rstrip()
 
     def _with_advice(self, kind: Text, values: Values) -> str:
         says = kind(**values)
-        advice = [each for error, each in ADVICE.items() if error in values["output"]]
-        return " ".join([failures.as_sentence(says), *advice]) if advice else str(says)
+        known = [each for error, each in ADVICE.items() if error in values["output"]]
+        advice = " ".join(known) or advise_on_arguments(values["output"])
+        return f"{failures.as_sentence(says)} {advice}" if advice else str(says)
 
 
 def _advise(says: str, told: dict[str, Any]) -> str:

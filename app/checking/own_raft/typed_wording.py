@@ -16,6 +16,8 @@ from raft_core.programs import failures
 class TypedWording(StarterWording):
     """The terms of a typed starter's `State` and `Effects`."""
 
+    is_python = False
+
     def __init__(self, starter: TypedStarter) -> None:
         self._starter = starter
         self.reasons = REASONS | _reasons(starter)
@@ -34,7 +36,7 @@ class TypedWording(StarterWording):
                 return super().occasion(line)
             case {"receive": {"from": sender, "message": message}}:
                 name = message.get("type") if isinstance(message, dict) else None
-                return f"It had received {name or 'a message'} from {sender}."
+                return f"The server had received {name or 'a message'} from {sender}."
             case _:
                 return f"This happened in {self._starter.handler_of(line)}."
 

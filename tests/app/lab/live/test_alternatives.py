@@ -165,7 +165,7 @@ async def test_the_request_in_question_is_not_offered_for_leaving_out(make_setti
     room, viewer, _ = await open_room(make_settings, f"isolate S3; {WRITE}; {READ}")
     why = await ask(room, viewer, type="explain", request=1, branch="main", position=room.branch.last_position)
     offered = {each["directive"]: not each["is_subject"] for each in why["answers"][0]["moments"] if each["directive"]}
-    assert offered == {"timeout S1": True, "isolate S3": True, "client c1 put x 1": True, READ: False}
+    assert offered == {"timeout S1": True, "isolate S3": True, "client c1 put x 1 to=S1": True, READ: False}
 
 
 @story

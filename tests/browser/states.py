@@ -362,7 +362,7 @@ def rules(visitor: Visitor) -> None:
     panel = visitor.page.get_by_role("region", name="Rules")
     panel.get_by_text("Vote only for a candidate whose log").click()
     change = panel.get_by_role("article", name="Votes without comparing logs")
-    change.get_by_role("button", name="Change it").click()
+    change.get_by_role("button", name="Start the challenge").click()
     expect(panel.get_by_text("Goal: Lose a confirmed write")).to_be_visible()
     for hint in ("Give me a hint", "Show the moves"):
         panel.get_by_role("button", name=hint).click()

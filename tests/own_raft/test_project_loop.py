@@ -7,6 +7,7 @@ import shutil
 import signal
 import subprocess
 import sys
+from functools import partial
 
 import pytest
 
@@ -178,7 +179,9 @@ def test_watch_runs_again_after_each_save_and_abandons_an_outdated_run(project):
             lines.append(line)
         return "".join(lines)
 
-    with subprocess.Popen([*COMMAND, "--watch"], stdout=subprocess.PIPE, text=True) as watching:
+    # A shell starts a background job with Ctrl+C ignored, and its children inherit that.
+    options = {"preexec_fn": partial(signal.signal, signal.SIGINT, signal.SIG_DFL), "text": True}
+    with subprocess.Popen([*COMMAND, "--watch"], stdout=subprocess.PIPE, **options) as watching:
         try:
             assert NO_TIMER in read_until("Save a file")
             write(project)

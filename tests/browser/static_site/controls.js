@@ -6,7 +6,7 @@
   const LEFT_OUT = ":disabled, [aria-disabled=true], [inert] *, [data-does=language], [type=file], [readonly]";
   const POPUP = "dialog[open], .menu:not([hidden])";
   /** The errors that say that an input was wrong or came at the wrong time, and not that the site lacks something. */
-  const OF_THE_USER = ["bad_directive", "bad_script", "question_open"];
+  const OF_THE_USER = ["bad_directive", "bad_script", "question_open", "searching", "too_small", "nothing_due"];
 
   const pending = new Set();
   const { postMessage } = MessagePort.prototype;

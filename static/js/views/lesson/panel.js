@@ -245,9 +245,9 @@ export function createLessonPanel(root, draw, send, read) {
    */
   function toRead() {
     if (questionBox.isOpen) return questionBox.node;
-    if (!blockingReason(status, acts)) return text.end;
-    const feedback = questionBox.node.querySelector(".feedback");
-    return [acts.ready, feedback].find((part) => part && hiddenBelow(body, part) > 0) ?? acts.ready;
+    const due = blockingReason(status, acts) ? acts.ready : text.end;
+    return [due, questionBox.node.querySelector(".feedback")].find((part) => part && hiddenBelow(body, part) > 0) ??
+      due;
   }
 
   function measureMore() {

@@ -145,6 +145,8 @@ def test_a_disabled_menu_item_shows_its_reason(lab: Lab) -> None:
 
 def test_the_state_tab_shows_the_lease(lab: Lab) -> None:
     command(lab, "set leader_stickiness=on")
+    # The click opens a menu, which holds the run. By then, the leader must have its lease.
+    lab.expect_time_to_pass(2)
     leader = lab.leader()
     lab.server(leader.id).click()
     lab.page.keyboard.press("Alt+1")

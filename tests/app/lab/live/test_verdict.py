@@ -5,7 +5,7 @@ from itertools import count, islice
 import pytest
 
 from raft_core.causes.answer import find_answers
-from raft_core.causes.model import Subject
+from raft_core.causes.model import Harm, Subject
 from raft_core.causes.run import Run
 from raft_core.causes.work import finish
 from raft_core.explore.demonstration import list_scripts
@@ -77,7 +77,12 @@ def check_runs(played, goals):
             reds = [each["isRed"] for each in lines]
             assert reds == sorted(reds), "a harm has left the headline"
             if subject := (success and success.subject) or (reds[-1] and Subject(lines[-1]["verdict"]["position"])):
-                check_story(run, finish(find_answers(run, subject))[0])
+                # A rule that only wastes time has no harm to trace.
+                for answer in finish(find_answers(run, subject))[:1]:
+                    if isinstance(answer.about, Harm):
+                        check_story(run, answer)
+                    else:
+                        assert success.harm in ("no_harm", "lost_leader")
         except AssertionError as error:
             error.add_note(f"{name}: {lines[-1]}")
             raise
@@ -85,7 +90,7 @@ def check_runs(played, goals):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("goal", sorted({path.parent.name for path in SCRIPTS.values()} - {"no_harm", "lost_leader"}))
+@pytest.mark.parametrize("goal", sorted({path.parent.name for path in SCRIPTS.values()}))
 def test_all_places_agree_in_every_demonstration(goal):
     played = {
         name: play(path.read_text(encoding="utf-8")) for name, path in SCRIPTS.items() if path.parent.name == goal

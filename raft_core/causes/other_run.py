@@ -26,7 +26,8 @@ MAX_EXTRA_STEPS: Final = 2_000
 class OtherRun:
     """A fork at a position, in a copy of the session, so that it counts towards none of a room's limits.
 
-    `later` are the actions to repeat. Those that are then refused are listed in `impossible`.
+    `later` are the actions to repeat. Those that are then refused are listed in `impossible`, and
+    the rules that refused them in `refusals`.
     """
 
     def __init__(self, original: Run, position: int, later: list[Recorded]) -> None:
@@ -36,7 +37,8 @@ class OtherRun:
         self.original = original
         self.run = Run(session, branch, original.status.fork(session.world(branch)))
         self.impossible: list[str] = []
-        self._fork_position = position
+        self.refusals: frozenset[str] = frozenset()
+        self.fork_position = position
         self._later = later
         self._delay_us = 0
         self._serials: dict[tuple[str, int], int] = {}
@@ -128,7 +130,7 @@ class OtherRun:
             yield from self._advance(time_us)
             return
         yield from self._advance(time_us - 1)
-        for position in range(record.position - 1, self._fork_position, -1):
+        for position in range(record.position - 1, self.fork_position, -1):
             earlier = self.original.step(position)
             if earlier.time_us < record.time_us or earlier.cause.intervention or earlier.is_settling:
                 break
@@ -149,6 +151,7 @@ class OtherRun:
         if isinstance(step, Step):
             return self._add(step)
         self.impossible.append(action.directive)
+        self.refusals |= {step.rule}
         return None
 
     def _match_request(self, record: Recorded, step: Step | None) -> None:

@@ -6,6 +6,7 @@ misses some bugs, so a search mixes them. Counterexamples are shrunk and written
 
 Read `search` first: it runs many instances of `schedule`, whose `adversary` uses the `strategies`. `shrink` shortens a
 counterexample. Each variant also has a stored `demonstration`, from which its `challenge` is derived.
+`success` and `near_miss` judge a learner's attempt at that challenge.
 """
 
 from raft_core.explore.case import Case, case_of, play, script_of

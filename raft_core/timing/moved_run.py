@@ -22,6 +22,7 @@ class MovedRun(OtherRun):
     def __init__(self, original: Run, position: int, later: list[Recorded]) -> None:
         super().__init__(original, position, later)
         self.repeated: dict[int, Step | None] = {}
+        self.is_omitted = False
 
     def leave_out(self, gesture: Sequence[Recorded], last: int) -> None:
         """Don't repeat the records of an action, or those after a position."""
@@ -53,6 +54,16 @@ class MovedRun(OtherRun):
         yield from self._advance_to(first) if time_us == first.time_us + self._delay_us else self._advance(time_us)
         for record in gesture:
             yield from self._do(record)
+        yield from self._repeat_rest()
+
+    def omit(self, gesture: Sequence[Recorded]) -> Iterator[Step]:
+        """Do the remaining actions without the one that was left out."""
+        self.is_omitted = True
+        for record in gesture:
+            self._match_request(record, None)
+        yield from self._repeat_rest()
+
+    def _repeat_rest(self) -> Iterator[Step]:
         while self._later:
             yield from self._repeat_next()
 

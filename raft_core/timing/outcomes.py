@@ -2,6 +2,7 @@
 
 from bisect import bisect_left
 from dataclasses import dataclass
+from typing import Final
 
 from raft_core.causes.entries import find_entry
 from raft_core.causes.history import find_event
@@ -20,6 +21,10 @@ from raft_core.timing.moved_run import MovedRun
 from raft_core.timing.subjects import SweepSubject
 from raft_core.timing.texts import Bands, HarmBands, OtherHarms
 
+SUCCESSES: Final = {
+    each.key for each in (Bands.acknowledged, Bands.returns, Bands.finds_nothing, Bands.elected, Bands.change_finishes)
+}
+
 
 @dataclass(slots=True, frozen=True)
 class SweepOutcome:
@@ -27,6 +32,11 @@ class SweepOutcome:
 
     says: Phrase
     harm: HarmKind | None = None
+
+    @property
+    def is_success(self) -> bool:
+        """Whether the subject ended as it does without a fault."""
+        return self.says.key in SUCCESSES
 
 
 def judge_outcome(moved: MovedRun, subject: SweepSubject, since_us: int) -> SweepOutcome:
@@ -36,8 +46,10 @@ def judge_outcome(moved: MovedRun, subject: SweepSubject, since_us: int) -> Swee
     elif kind := _find_harm(moved.run, moved.match(subject.command)):
         text: Text = getattr(HarmBands, kind)
         return SweepOutcome(text(**dict.fromkeys(text.fields, in_short(subject.command))), kind)
+    elif request := moved.find_request(subject.command):
+        says = _describe_request(moved.run, request)
     else:
-        says = _describe_request(moved.run, moved.find_request(subject.command))
+        says = Bands.client_busy() if "operation_pending" in moved.refusals else Bands.not_sent()
     if harm := next((each for each in moved.run.status.latest.harms if each.time_us >= since_us), None):
         return SweepOutcome(getattr(OtherHarms, harm.kind)(says), harm.kind)
     return SweepOutcome(says)
@@ -79,9 +91,7 @@ def _find_harm(run: Run, command: Command) -> HarmKind | None:
     return None
 
 
-def _describe_request(run: Run, request: Operation | None) -> Phrase:
-    if request is None:
-        return Bands.not_sent()
+def _describe_request(run: Run, request: Operation) -> Phrase:
     command, committed = request.command, run.checks.committed_log
     if request.outcome == "refused":
         return Bands.refused()

@@ -55,6 +55,16 @@ class BandRow:
         return self._starts_timer or not self.outcomes or len(self.outcomes) < len(self._moments)
 
     @property
+    def moments(self) -> list[int]:
+        """The times to try, in order. Each gap between two events has one."""
+        return self._moments
+
+    @property
+    def events(self) -> list[tuple[int, Phrase]]:
+        """The times and names of the events in the range, in the run without the action."""
+        return [(time_us, says) for time_us, gap in self._gaps.items() if (says := gap.describe_start())]
+
+    @property
     def bands(self) -> list[Band]:
         """The bands according to the moments that have been tried."""
         tried = sorted(self.outcomes)
@@ -64,6 +74,10 @@ class BandRow:
             Band(start, end, self.outcomes[start], self._name_border(previous.get(start), start))
             for start, end in pairwise([*starts, self._end_us])
         ]
+
+    def clamp(self, time_us: int) -> int:
+        """Return the time in the row's range that is closest to another."""
+        return max(self._moments[0], min(time_us, self._end_us))
 
     def choose_moment(self) -> int | None:
         """Return the next time to try, or None if all are done: first a few across the range, then the borders."""

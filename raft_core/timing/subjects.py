@@ -60,6 +60,14 @@ def list_subjects(run: Run, action: int) -> Work[list[SweepSubject]]:
     return subjects[:MAX_SUBJECTS]
 
 
+def choose_subject(run: Run, subjects: list[SweepSubject], position: int | None) -> SweepSubject:
+    """Return the subject that began at a position, or else the closest to it. Without a position, return the first."""
+    if position is None:
+        return subjects[0]
+    time_us = run.world(min(position, run.branch.last_position)).time_us
+    return min(subjects, key=lambda each: (each.position != position, each.measure_distance_us(time_us)))
+
+
 class _SubjectFinder:
     """The subjects that begin in a sequence of steps. Failed elections and the one that follows them are one."""
 

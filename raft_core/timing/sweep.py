@@ -29,16 +29,10 @@ WITHOUT_TIMERS: Final = (
     actions.HealLink,
     actions.HealEverything,
 )
-"""The actions that have the same effect anywhere between two events."""
-WITH_TIMERS: Final = (
-    actions.Restart,
-    actions.Resume,
-    actions.ExpireElectionTimer,
-    actions.ExpireHeartbeatTimer,
-    actions.InvokeClient,
-    actions.ChangeMembership,
-)
-"""The actions that start a timer or send a message, so that every microsecond gives another run."""
+"""The actions that have the same effect anywhere between two events.
+
+Any other may start a timer or send a message, so that every microsecond gives another run.
+"""
 
 MAX_ROW_STEPS: Final = 15_000
 """The limit on work: the number of steps that are simulated for one row."""
@@ -46,6 +40,8 @@ MAX_ELECTION_TIMEOUTS: Final = 4
 MAX_CLIENT_TIMEOUTS: Final = 2
 MAX_WAITING_STEPS: Final = 1_000
 """The limits on waiting for a subject after the last action: the sum of these timeouts, and this many steps."""
+STEPS_BETWEEN_FORKS: Final = 8
+"""The least distance between the forks that are kept, from which the moments after them are played."""
 
 
 def list_gestures(run: Run) -> list[list[Recorded]]:
@@ -54,9 +50,14 @@ def list_gestures(run: Run) -> list[list[Recorded]]:
     while records and run.world().external is None:
         gesture = list_gesture(records)
         del records[-len(gesture) :]
-        if isinstance(gesture[-1].intervention, WITHOUT_TIMERS + WITH_TIMERS):
+        if _is_movable(gesture[-1].intervention):
             gestures.append(gesture)
     return gestures[::-1]
+
+
+def _is_movable(action: actions.Intervention | None) -> bool:
+    """Return whether an action can be moved. A change of rules can't, because each row has its own rules."""
+    return action is not None and not (isinstance(action, actions.SetSetting) and "variant" in dict(action.pairs))
 
 
 def find_gesture(run: Run, position: int) -> list[Recorded]:
@@ -70,14 +71,14 @@ def find_gesture(run: Run, position: int) -> list[Recorded]:
 class Sweep:
     """The outcomes of a subject for the moments of an action. `rows` can be read whenever `fill` has yielded.
 
-    The first row has the run's own rules. If one of them is changed, a second row has Raft's. No run goes on after
-    `deadline_us`, unless a `settle` does.
+    The first row has the run's own rules. If one of them is changed, a second row has Raft's, unless the sweep is
+    without `compares`. No run goes on after `deadline_us`, unless a `settle` does.
     """
 
-    def __init__(self, run: Run, gesture: list[Recorded], subject: SweepSubject) -> None:
+    def __init__(self, run: Run, gesture: list[Recorded], subject: SweepSubject, *, compares: bool = True) -> None:
         # The copy keeps the checkpoints that the forks need.
         self._run = Run(run.session.copy(), run.branch, run.status)
-        self._gesture, self._subject = gesture, subject
+        self.gesture, self.subject = gesture, subject
         self._last = min(run.branch.last_position, gesture[-1].position + NEARBY_STEPS)
         self._records = [each for each in run.session.timeline.recorded(run.branch) if each.position <= self._last]
         world = run.world(gesture[0].position - 1)
@@ -101,8 +102,8 @@ class Sweep:
 
         positions = (0, *(each.position for each in self._records))
         self._changed_at = next((each for each in positions if run.world(each).settings.variant), None)
-        starts_timer = isinstance(gesture[-1].intervention, WITH_TIMERS)
-        kinds = (False,) if self._changed_at is None else (False, True)
+        starts_timer = not isinstance(gesture[-1].intervention, WITHOUT_TIMERS)
+        kinds = (False, True) if compares and self._changed_at is not None else (False,)
         self.rows = [BandRow(is_raft=is_raft, starts_timer=starts_timer) for is_raft in kinds]
         self._forks: dict[BandRow, dict[int, MovedRun]] = {}
 
@@ -110,18 +111,26 @@ class Sweep:
         """Try moments until every row is complete or has reached the limit. Yield after one step of each row."""
         yield from islice(self._fill_rows(), MAX_ROW_STEPS)
 
-    def play(self, row: BandRow, time_us: int) -> Work[MovedRun]:
-        """Return the run with the action at a time within a row's bands, played until it has settled."""
-        forks = self._forks[row]
-        moved = forks[max(each for each in forks if each <= time_us)].copy()
-        yield from _run_through(moved.play_until(time_us - 1))
-        forks[time_us] = moved.copy()
-        yield from _run_through(moved.move(self._gesture, time_us))
+    def play(self, row: BandRow, time_us: int | None) -> Work[MovedRun]:
+        """Return the run with the action at a time within a row's bands, or without it, played until it has settled."""
+        forks, until_us = self._forks[row], self.gesture[0].time_us if time_us is None else time_us
+        moved = forks[max(each for each in forks if each <= until_us)].copy()
+        position = moved.run.branch.last_position
+        yield from _run_through(moved.play_until(until_us - 1))
+        if moved.run.branch.last_position >= position + STEPS_BETWEEN_FORKS:
+            forks[until_us] = moved.copy()
+        yield from _run_through(moved.omit(self.gesture) if time_us is None else moved.move(self.gesture, time_us))
         for step in islice(moved.play_until(self.deadline_us), MAX_WAITING_STEPS):
             if step.time_us >= self._earliest_end_us and is_settled(moved.run):
                 break
             yield
         return moved
+
+    def judge(self, moved: MovedRun) -> SweepOutcome:
+        """Return the outcome of a run that `play` has returned."""
+        if not moved.is_omitted and not all(moved.repeated[each.position] for each in self.gesture):
+            return SweepOutcome(Bands.impossible())
+        return judge_outcome(moved, self.subject, self._start_us)
 
     def _fill_rows(self) -> Work[None]:
         own, *others = self.rows
@@ -138,7 +147,7 @@ class Sweep:
 
     def _find_fork_position(self) -> int:
         """Return the last position before the range that is not inside a `settle`."""
-        run, positions = self._run, range(1, self._gesture[0].position)
+        run, positions = self._run, range(1, self.gesture[0].position)
         position = bisect_left(positions, self._start_us, key=lambda each: run.world(each).time_us)
         while position and run.step(position + 1).is_settling:
             position -= 1
@@ -151,22 +160,18 @@ class Sweep:
 
     def _plan(self, row: BandRow, without: MovedRun) -> Work[None]:
         """Find a row's gaps. The first row also limits the range, which both rows share."""
-        action_us = self._gesture[0].time_us
-        without.leave_out(self._gesture, self._last)
+        action_us = self.gesture[0].time_us
+        without.leave_out(self.gesture, self._last)
         yield from _run_through(without.play_until(self._start_us - 1))
         self._forks[row] = {self._start_us: without.copy()}
         gaps = yield from list_gaps(without, action_us, self._start_us, self._end_us)
         if not row.is_raft:
-            self._start_us, self._end_us = find_range(without, self._gesture, gaps, self._end_us)
+            self._start_us, self._end_us = find_range(without, self.gesture, gaps, self._end_us)
         row.plan(gaps, action_us, self._start_us, self._end_us)
 
     def _try_moments(self, row: BandRow) -> Work[None]:
         while (time_us := row.choose_moment()) is not None:
-            moved = yield from self.play(row, time_us)
-            if all(moved.repeated[each.position] for each in self._gesture):
-                row.outcomes[time_us] = judge_outcome(moved, self._subject, self._start_us)
-            else:
-                row.outcomes[time_us] = SweepOutcome(Bands.impossible())
+            row.outcomes[time_us] = self.judge((yield from self.play(row, time_us)))
             yield
 
 

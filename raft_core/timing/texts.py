@@ -6,9 +6,7 @@ from raft_core.phrase import Text, Texts
 class Sweeps(Texts):
     """The names of subjects, and the events at the borders between bands."""
 
-    not_movable = Text(
-        "Only a crash, restart, pause, resume, cut, heal, timeout, client request or membership change can be moved."
-    )
+    not_movable = Text("Only an action can be moved, such as a crash, a cut or a request. A change of rules can't.")
     request = Text("the request to {request}")
     election = Text("the election for term {term}")
     change = Text("the change to the configuration {members}")
@@ -22,7 +20,8 @@ class Bands(Texts):
 
     impossible = Text("The action isn't possible at this moment.")
 
-    not_sent = Text("The request can't be sent.")
+    not_sent = Text("The request isn't sent.")
+    client_busy = Text("The request isn't sent, because its client is waiting for an earlier one.")
     refused = Text("The request is refused.")
     waiting = Text("The client is still waiting.")
     unanswered = Text("The client gives up without an answer.")

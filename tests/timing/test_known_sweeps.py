@@ -84,7 +84,7 @@ def test_actions_of_one_instant_keep_their_order_at_that_instant():
 
 def test_a_drag_of_several_servers_is_one_action():
     run = judge(f"{START}isolate S1; partition S1 S2 | S3; run 1s; snapshot S2")
-    _, drag = list_gestures(run)
+    _, drag, _ = list_gestures(run)
     assert [each.directive for each in drag] == ["isolate S1", "partition S1 S2 | S3"]
     assert find_gesture(run, drag[0].position) == find_gesture(run, drag[1].position) == drag
 

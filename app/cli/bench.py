@@ -30,6 +30,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument("--against", metavar="REVISION", help="instead, compare the engine with an earlier commit")
     parser.add_argument("--given-logs", action="store_true", help="instead, search for runs that lead to given logs")
     parser.add_argument("--why", action="store_true", help="instead, ask why in a run of 10,000 events")
+    parser.add_argument("--timing", action="store_true", help="instead, move a cut earlier and later")
     parser.add_argument("--lamps", action="store_true", help="instead, play the game on FLP")
     parser.add_argument("--practice", action="store_true", help="instead, generate practice problems of every type")
     parser.add_argument("--course", action="store_true", help="instead, open the pages of a course of 2,000 students")
@@ -49,6 +50,10 @@ def execute(args: argparse.Namespace) -> int:
         from app.cli.benchmarks.why import main as time_answers
 
         return time_answers()
+    if args.timing:
+        from app.cli.benchmarks.timing import main as time_sweeps
+
+        return time_sweeps()
     if args.lamps:
         from app.cli.benchmarks.lamps import main as time_lamps
 

@@ -1,0 +1,85 @@
+"""`orbital-raft bench --timing`: how fast *Earlier or later?* responds, and how much it delays other rooms."""
+
+import asyncio
+import json
+from statistics import median
+from time import perf_counter
+from typing import Any, Final
+
+from app.common.memory import tune_garbage_collector
+from app.common.monitoring.metrics import Metrics
+from app.common.settings import Settings
+from app.common.wire.browser import read_frame
+from app.common.wire.server import ServerFrame
+from app.lab.live.commands import handle_frame
+from app.lab.live.room import Room
+from raft_core.script import parse
+
+SET_UP: Final = "cluster S1 S2 S3 S4 S5 seed={seed} timing=classroom variant=commits_alone"
+MOVES: Final = ("timeout S1", "run 3s", "client c1 put x 1", "run 600ms", "isolate S1", "run 8s")
+STUDENTS: Final = 30
+DRAGGED_MOMENTS: Final = 40
+ACTION_EVERY_S: Final = 0.05
+
+
+class _Learner:
+    """A room with a cut in its past, and the viewer who controls it."""
+
+    def __init__(self, seed: int) -> None:
+        self._room = Room(parse(SET_UP.format(seed=seed)).scenario, Settings(max_rate=1_000), Metrics())
+        self._viewer = self._room.enter("control")
+        self._action = 0
+
+    async def ask(self, **frame: object) -> dict[str, Any]:
+        text = json.dumps({"request": 1, "branch": "main", **frame})
+        reply = await handle_frame(self._room, self._viewer, read_frame(text, len(text)))
+        return dict(json.loads(reply.encode() if isinstance(reply, ServerFrame) else reply or "{}"))
+
+    async def prepare(self) -> None:
+        for line in MOVES:
+            position = (await self.ask(type="intervene", directive=line, position=None, is_whole=True))["position"]
+            self._action = position if line.startswith("isolate") else self._action
+
+    async def sweep(self) -> list[float]:
+        """Return the seconds until each reply, up to the complete one."""
+        began, times = perf_counter(), list[float]()
+        while not (await self.ask(type="sweep", action=self._action))["is_complete"]:
+            times.append(perf_counter() - began)
+        return [*times, perf_counter() - began]
+
+    async def drag(self) -> list[float]:
+        """Return the seconds that the runs of some moments take."""
+        bands = (await self.ask(type="sweep", action=self._action))["rows"][0]["bands"]
+        start_us, end_us, times = bands[0]["start_us"], bands[-1]["end_us"], []
+        for time_us in range(start_us, end_us, (end_us - start_us) // DRAGGED_MOMENTS):
+            began = perf_counter()
+            await self.ask(type="preview_move", action=self._action, time_us=time_us)
+            times.append(perf_counter() - began)
+        return times
+
+
+def main() -> int:
+    """Time one learner's sweep and drag, and then a presenter's actions while a class sweeps."""
+    tune_garbage_collector()
+    asyncio.run(_measure())
+    return 0
+
+
+async def _measure() -> None:
+    alone, presenter, *students = (_Learner(seed) for seed in range(STUDENTS + 2))
+    for learner in (alone, presenter, *students):
+        await learner.prepare()
+    replies, drags = await alone.sweep(), await alone.drag()
+    print(f"first bands after {replies[0]:.2f} s, and all after {replies[-1]:.2f} s")
+    print(f"a dragged moment takes {1_000 * median(drags):.0f} ms, and the slowest {1_000 * max(drags):.0f} ms")
+
+    sweeping, delays = asyncio.gather(*(each.sweep() for each in students)), list[float]()
+    while not sweeping.done():
+        began = perf_counter()
+        await asyncio.sleep(ACTION_EVERY_S)
+        await presenter.ask(type="intervene", directive="heal" if len(delays) % 2 == 0 else "isolate S1", position=None)
+        delays.append(perf_counter() - began - ACTION_EVERY_S)
+    slowest_s = max(times[-1] for times in sweeping.result())
+    print(
+        f"{STUDENTS} sweeps at once take {slowest_s:.1f} s, and delay an action by at most {1_000 * max(delays):.0f} ms"
+    )

@@ -20,7 +20,6 @@ from babel.messages.pofile import read_po, write_po
 from tree_sitter import Language, Parser, Query, QueryCursor
 
 import app.server.application  # noqa: F401 - imports nearly every other module that defines texts
-import raft_core.timing.texts  # noqa: F401
 from app.common.data import data_folder
 from app.common.languages import NAME_KEY
 from app.learning.explain.rulebook import BOXES, generic_question

@@ -345,6 +345,7 @@ Deno.test("the dashboard shows the notes of the presenter's current step", () =>
     failed: null,
     rewound: null,
     why: null,
+    timing: null,
     turn: null,
   };
   assert.deepEqual([dashOf(known, "open", "").reading, dashOf(known, "open", "").notes], [2, ""]);

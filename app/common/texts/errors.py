@@ -95,6 +95,8 @@ class Errors(Texts):
     room_failed = Text("Orbital Raft failed, not Raft. The room has ended; its script lists what was done.")
     question_open = Text("A question is open. Answer or skip it to continue.")
     answer_before_other_run = Text("Answer the lesson's next question first. The other run could give it away.")
+    no_moved_run_in_lesson = Text("In a lesson, you can look at that run, but you can't continue in it.")
+    too_much_to_repeat = Text("Too much happens after that action to repeat the run.")
     too_few_steps_left = Text("That run has {count} events, which is more than this room has left.")
     steps_limit = Text("This room has taken {steps} steps, the most a room allows.")
     read_only = Text("This room is read-only.")

@@ -257,6 +257,54 @@ class JudgeGoal(BrowserFrame):
     variant: str = Field(max_length=60)
 
 
+class FindNearMiss(BrowserFrame):
+    """Ask whether moving the last fault would reach a challenge's goal. Ask again until the reply is complete."""
+
+    type: Literal["find_near_miss"]
+    request: Request
+    branch: BranchId
+    variant: str = Field(max_length=60)
+
+
+class _SweepRequest(BrowserFrame):
+    request: Request
+    branch: BranchId
+    action: Position
+    subject: Position | None = None
+    now: Position = 0
+
+
+class SweepAction(_SweepRequest):
+    """Ask for the outcomes of the action at the position `action` at other moments.
+
+    The subject is the request, election or membership change that is closest to the position `subject`, or else to the
+    action. Each request does a part of the work, so ask again until the reply is complete. `now` is the branch's last
+    position at the first request: with another value, the sweep begins again.
+    """
+
+    type: Literal["sweep"]
+
+
+class _MovedRunRequest(_SweepRequest):
+    time_us: int | None = Field(ge=0)
+    with_raft: bool = False
+
+
+class PreviewMove(_MovedRunRequest):
+    """Ask for the end of a sweep's run with the action at `time_us`, or for null without it. The reply is `other_run`.
+
+    A time outside the sweep's range stands for the nearer end. `with_raft` chooses the row with Raft's rules.
+    """
+
+    type: Literal["preview_move"]
+
+
+class MoveAction(_MovedRunRequest):
+    """Play the run that `preview_move` describes on a branch, which becomes active. The reply is `alternative`."""
+
+    type: Literal["move_action"]
+
+
 class Answer(BrowserFrame):
     """Answer the open question; null skips it. Choosing another design starts a branch where it was asked."""
 
@@ -318,6 +366,10 @@ AnyBrowserFrame: TypeAlias = (
     | WhatIf
     | Diagnose
     | JudgeGoal
+    | FindNearMiss
+    | SweepAction
+    | PreviewMove
+    | MoveAction
     | Answer
     | FindBreak
     | CancelSearch

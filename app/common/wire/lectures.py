@@ -283,7 +283,8 @@ class View(Document):
 
     `opened` lists the panels that the presenter has opened in that step. `acted` has the lesson's actions that are
     done, `failed` one that did not work, and `rewound` the position at which the next one starts, if that is in the
-    past. `turn` grows whenever another of the presenter's windows takes the lead. `why` names the open answer.
+    past. `turn` grows whenever another of the presenter's windows takes the lead. `why` names the open answer,
+    and `timing` the action that is being moved.
     """
 
     branch: str
@@ -298,6 +299,7 @@ class View(Document):
     rewound: int | None = None
     turn: int | None = None
     why: str | None = None
+    timing: str | None = None
 
 
 class LectureDocument(ServerFrame):
@@ -384,6 +386,7 @@ class Show(BrowserFrame):
     rewound: Position | None = Field(None, description="the earlier position at which the next action starts")
     turn: int | None = Field(None, ge=0, lt=2**53, description="the view is ignored after one with a higher turn")
     why: str | None = Field(None, max_length=80, description="the open answer and its moment, as the lab names them")
+    timing: str | None = Field(None, max_length=120, description="the moved action and its time, as the lab names them")
 
 
 AnyLectureFrame: TypeAlias = LectureDocument | LectureChanges | LectureView | LectureCall | LectureOver

@@ -425,7 +425,7 @@ class OtherRunPlayback(Document):
 
 
 class OtherRun(ServerFrame):
-    """The reply to `preview`: what happens instead, `notes` on other differences, and the state at the `end`."""
+    """The reply to `preview` and `preview_move`: what happens instead, `notes` on other differences, and the `end`."""
 
     type: Literal["other_run"] = "other_run"
     request: int
@@ -436,13 +436,87 @@ class OtherRun(ServerFrame):
 
 
 class Alternative(ServerFrame):
-    """The reply to `what_if`: what has become of the question's subject on the new `branch`."""
+    """The reply to `what_if` and `move_action`: what has become of the subject on the new `branch`."""
 
     type: Literal["alternative"] = "alternative"
     request: int
     branch: str
     original: str
     says: str
+
+
+class TimingBand(Document):
+    """The moments from `start_us` to `end_us`, which have the outcome `says`. `border` names the event at the start.
+
+    `middle_us` is a moment that was tried, as close to the middle as possible.
+    """
+
+    start_us: int
+    end_us: int
+    middle_us: int
+    says: str
+    kind: Literal["harm", "success", "other"]
+    border: str | None
+
+
+class TimingRow(Document):
+    """The bands under one set of rules, and the number of moments that were `tried`.
+
+    `moments` has a time in each gap between two events. If the row `is_sample`, a moment that wasn't tried may have
+    another outcome than its band.
+    """
+
+    with_raft: bool
+    is_sample: bool
+    tried: int
+    moments: list[int]
+    bands: list[TimingBand]
+
+
+class TimingSubject(Document):
+    """A request, election or membership change, with the position at which it began."""
+
+    position: int
+    name: str
+
+
+class TimingEvent(Document):
+    """An event of the run without the moved action."""
+
+    time_us: int
+    says: str
+
+
+class Timing(ServerFrame):
+    """The reply to `sweep`: the bands so far for an action that happened at `time_us`, and the subjects to choose from.
+
+    The first row has the run's own rules, and so have the `events`. If a rule is changed, a second row has Raft's.
+    """
+
+    type: Literal["timing"] = "timing"
+    request: int
+    is_complete: bool
+    directive: str
+    time_us: int
+    subject: int
+    subjects: list[TimingSubject]
+    rows: list[TimingRow]
+    events: list[TimingEvent]
+
+
+class NearMiss(ServerFrame):
+    """The reply to `find_near_miss`. The action at the position `action` would reach the goal at `time_us`.
+
+    A sweep with this `subject` shows that. All three are null if no move helps, or if the attempt isn't over.
+    """
+
+    type: Literal["near_miss"] = "near_miss"
+    request: int
+    is_complete: bool
+    is_over: bool
+    action: int | None = None
+    subject: int | None = None
+    time_us: int | None = None
 
 
 class Goal(Document):
@@ -764,6 +838,8 @@ AnyServerFrame: TypeAlias = (
     | Alternative
     | Diagnosis
     | GoalVerdict
+    | Timing
+    | NearMiss
     | Goals
     | Question
     | Viewers

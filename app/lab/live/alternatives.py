@@ -42,14 +42,18 @@ async def preview_frame(room: Room, branch: Branch, frame: Preview, words: Words
     # Playing on could show the outcome of a prediction that is still to come.
     looks_ahead = guide is None or all(guide.progress(branch).answer_to(each.id) for each in guide.scenario.questions)
     key, answer, other = await _play(room, branch, frame, looks_ahead=looks_ahead, is_whole=False)
-    t, last = words_for(run_of(room, branch), answer, words), other.run.branch.last_position
-    end = _keyframe(other.run, last) | {"time_us": other.run.branch.now_us}
+    t, end = words_for(run_of(room, branch), answer, words), end_keyframe(other.run)
     notes = " ".join(map(t, other.notes))
     reply = {"type": "other_run", "request": frame.request, "says": t(other.says), "notes": notes, "end": end}
     if other.decision is not None:
         playback = await room.answers.get((key, "playback"), _encode_playback(other.run, other.decision.position))
         reply["playback"] = playback | {"says": t(other.decision.says)}
     return orjson.dumps(reply).decode()
+
+
+def end_keyframe(run: Run) -> dict[str, object]:
+    """Serialize the state at the end of a run."""
+    return _keyframe(run, run.branch.last_position) | {"time_us": run.branch.now_us}
 
 
 def _keyframe(run: Run, position: int) -> dict[str, object]:
@@ -84,20 +88,25 @@ async def keep_alternative(room: Room, branch: Branch, frame: WhatIf) -> Phrase:
         # A lesson judges each new branch as the learner's own work.
         raise RequestError("unknown_action", Errors.not_a_cause(frame.action), where="action")
     key, _, other = await _play(room, branch, frame, looks_ahead=frame.as_previewed, is_whole=not frame.as_previewed)
-    played, says = other.run.branch, other.summary
-    known = room.session.timeline.branches.get(room.answers.kept.get(key, ""))
+    await copy_to_branch(room, branch, key, other.run, other.run.branch.fork_position)
+    return other.summary
+
+
+async def copy_to_branch(room: Room, branch: Branch, key: Hashable, run: Run, position: int) -> None:
+    """Activate a fork that repeats another run after a position, unless an unchanged one exists for the same key."""
+    played, known = run.branch, room.session.timeline.branches.get(room.answers.kept.get(key, ""))
     if known is not None and known.last_position == played.last_position:
         branching.activate(room, known)
-        return says
-    room.check_steps(played.last_position - played.fork_position)
-    fork = branching.fork(room, branch, played.fork_position, says=None)
-    for record in played.recorded.values():
-        await _advance(room, record.position - 1, record.time_us)
-        await run_directive(room, fork, record.intervention or Settle(record.count))
-        await room.give_way()
+        return
+    room.check_steps(played.last_position - position)
+    fork = branching.fork(room, branch, position, says=None)
+    for record in run.session.timeline.recorded(played):
+        if record.position > position:
+            await _advance(room, record.position - 1, record.time_us)
+            await run_directive(room, fork, record.intervention or Settle(record.count))
+            await room.give_way()
     await _advance(room, played.last_position, played.now_us)
     room.answers.kept[key] = fork.id
-    return says
 
 
 async def _play(

@@ -1,16 +1,26 @@
-"""The reply to the question whether a learner has reached the goal of a changed rule."""
+"""The replies to the questions whether a learner has reached the goal of a changed rule, and how close they came."""
 
+from dataclasses import asdict
 from functools import cache
+from typing import Final
 
 from app.common.errors import RequestError
 from app.common.texts import Errors, Legal
-from app.common.wire.browser import JudgeGoal
-from app.common.wire.server import GoalVerdict
+from app.common.wire.browser import FindNearMiss, JudgeGoal
+from app.common.wire.server import GoalVerdict, NearMiss
 from app.lab.live.answers import is_withheld, run_of
 from app.lab.live.room import Room
+from app.lab.live.timing import BUDGET_S
+from raft_core.causes.run import Run
 from raft_core.explore.demonstration import list_scripts
+from raft_core.explore.near_miss import find_near_miss
 from raft_core.explore.success import find_success
+from raft_core.role import NEVER
 from raft_core.sim.timeline import Branch
+from raft_core.timing.outcomes import is_settled
+
+MAX_WAIT_TIMEOUTS: Final = 2
+"""The number of election timeouts after the last action at which an attempt is over, even if it hasn't settled."""
 
 
 @cache
@@ -18,11 +28,16 @@ def _goals() -> dict[str, str]:
     return {variant: path.parent.name for variant, path in list_scripts().items()}
 
 
+def _find_goal(variant: str) -> str:
+    if (goal := _goals().get(variant)) is None:
+        says = Errors.unknown_variant(repr(variant))
+        raise RequestError("unknown_variant", says, where="variant", legal=Legal.name_of_rules())
+    return goal
+
+
 async def goal_verdict(room: Room, branch: Branch, frame: JudgeGoal) -> GoalVerdict:
     """Judge a position of a branch. Raises RequestError for an unknown variant."""
-    if (goal := _goals().get(frame.variant)) is None:
-        says = Errors.unknown_variant(repr(frame.variant))
-        raise RequestError("unknown_variant", says, where="variant", legal=Legal.name_of_rules())
+    goal = _find_goal(frame.variant)
     verdict = GoalVerdict(request=frame.request, branch=branch.id, position=frame.position, variant=frame.variant)
     if room.processes is not None or is_withheld(room, branch, frame.position):
         return verdict
@@ -31,3 +46,22 @@ async def goal_verdict(room: Room, branch: Branch, frame: JudgeGoal) -> GoalVerd
         return verdict
     subject = {"cause_position": success.subject.position, "client": success.subject.client}
     return verdict.model_copy(update={"harm": success.harm, "has_decision": success.has_decision, **subject})
+
+
+async def near_miss_frame(room: Room, branch: Branch, frame: FindNearMiss) -> NearMiss:
+    """Search a little further for a finished attempt's near miss. Raises RequestError for an unknown variant."""
+    goal, run = _find_goal(frame.variant), run_of(room, branch)
+    records = room.session.timeline.recorded(branch)
+    if room.guide is not None or not records or not _is_over(run, records[-1].time_us):
+        return NearMiss(request=frame.request, is_complete=True, is_over=False)
+    search = room.sweeps.get((branch.id, goal, records[-1].position), find_near_miss(run, goal))
+    await search.advance(BUDGET_S)
+    found = asdict(search.result) if search.result else {}
+    return NearMiss(request=frame.request, is_complete=search.is_complete, is_over=True, **found)
+
+
+def _is_over(run: Run, last_action_us: int) -> bool:
+    """Return whether the learner has seen what their last action does."""
+    waited_us, timeout_us = run.branch.now_us - last_action_us, run.world().settings.election_timeout[1]
+    has_stopped = run.session.next_due_us(run.branch) == NEVER
+    return has_stopped or waited_us >= MAX_WAIT_TIMEOUTS * timeout_us or (waited_us > 0 and is_settled(run))

@@ -15,15 +15,18 @@ from app.common.wire.browser import (
     EarlierAnswers,
     Explain,
     FindBreak,
+    FindNearMiss,
     Finish,
     Fork,
     Intervene,
     JudgeGoal,
+    MoveAction,
     NextInteresting,
     OpenStep,
     Pause,
     Play,
     Preview,
+    PreviewMove,
     RenameBranch,
     RestartStep,
     Resume,
@@ -31,6 +34,7 @@ from app.common.wire.browser import (
     SelectBranch,
     SkipQuestion,
     StepOn,
+    SweepAction,
     WhatIf,
 )
 from app.common.wire.schema import frame_type
@@ -38,7 +42,7 @@ from app.common.wire.server import Accepted, Alternative, Refused, ServerFrame
 from app.lab.live import branching
 from app.lab.live.alternatives import keep_alternative, preview_frame
 from app.lab.live.answers import describe_answers, is_withheld, name_deciders
-from app.lab.live.challenges import goal_verdict
+from app.lab.live.challenges import goal_verdict, near_miss_frame
 from app.lab.live.counterexample_search import CounterexampleSearch, plan_for
 from app.lab.live.diagnosis import diagnosis_frame
 from app.lab.live.directives import check_due, count_steps, evaluate, run_directive
@@ -56,6 +60,7 @@ from app.lab.live.read_only import check_writable
 from app.lab.live.refusal_texts import refused_frame
 from app.lab.live.room import Room
 from app.lab.live.step_opening import Openings, find_step, open_step, pass_question
+from app.lab.live.timing import keep_moved_run, moved_run_frame, timing_frame
 from app.lab.live.viewer import Viewer
 from app.lab.saving.records import BranchNamed
 from app.learning.explain.causes import subject_of
@@ -73,7 +78,7 @@ LOOK_AHEAD_STEPS: Final = 2_000
 """The limits of `next_interesting`: ten simulated minutes or this many steps."""
 EXAMPLE: Final = "example "
 """The prefix with which *Show how* asks for the lab's moves, and their author in the trace."""
-WATCHER_FRAMES: Final = (Seek, Resume, Explain, Diagnose, Preview)
+WATCHER_FRAMES: Final = (Seek, Resume, Explain, Diagnose, Preview, SweepAction, PreviewMove)
 Asking: TypeAlias = (
     Intervene
     | Act
@@ -87,6 +92,9 @@ Asking: TypeAlias = (
     | Explain
     | Preview
     | WhatIf
+    | SweepAction
+    | PreviewMove
+    | MoveAction
     | Diagnose
     | Answer
     | FindBreak
@@ -110,7 +118,7 @@ async def handle_frame(room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> Se
     if isinstance(frame, Asking):
         return await _answer_to(room, viewer, frame)
     match frame:
-        case JudgeGoal():
+        case JudgeGoal() | FindNearMiss():
             return await judge_goal(room, frame)
         case CancelSearch():
             cancel_search(room)
@@ -157,7 +165,7 @@ async def _answer_to(room: Room, viewer: Viewer, frame: Asking) -> ServerFrame |
             return seek(room, frame)
         case Explain():
             return await explain_step(room, viewer, frame)
-        case Preview() | WhatIf():
+        case Preview() | WhatIf() | SweepAction() | PreviewMove() | MoveAction():
             return await what_if(room, viewer, frame)
         case Diagnose():
             return await diagnose(room, viewer, frame)
@@ -430,17 +438,28 @@ async def explain_step(room: Room, viewer: Viewer, frame: Explain) -> ServerFram
     return why.model_copy(update={"answers": answers or None})
 
 
-async def what_if(room: Room, viewer: Viewer, frame: Preview | WhatIf) -> ServerFrame | str:
-    """Repeat a branch without one action or with Raft's rule: for one viewer, or on a new branch for all."""
-    _check_rate(room, viewer)
+async def what_if(
+    room: Room, viewer: Viewer, frame: Preview | WhatIf | SweepAction | PreviewMove | MoveAction
+) -> ServerFrame | str:
+    """Repeat a branch with Raft's rule, or with an action moved or left out: for one viewer, or on a branch for all."""
     branch = room.broadcast.stream(frame.branch).branch
-    check_position(branch, max(frame.position, frame.now))
+    # A drag asks for many moments each second. These take turns with other rooms, and so need no limit.
+    if isinstance(frame, SweepAction):
+        return await timing_frame(room, branch, frame, viewer.words)
+    if isinstance(frame, PreviewMove):
+        return await moved_run_frame(room, branch, frame, viewer.words)
+    _check_rate(room, viewer)
+    if not isinstance(frame, MoveAction):
+        check_position(branch, max(frame.position, frame.now))
     if isinstance(frame, Preview):
         return await preview_frame(room, branch, frame, viewer.words)
     room.clock.pause()
     async with room.writing():
-        says = viewer.words(await keep_alternative(room, branch, frame))
-        return Alternative(request=frame.request, branch=room.branch.id, original=branch.id, says=says)
+        if isinstance(frame, MoveAction):
+            says = await keep_moved_run(room, branch, frame)
+        else:
+            says = await keep_alternative(room, branch, frame)
+        return Alternative(request=frame.request, branch=room.branch.id, original=branch.id, says=viewer.words(says))
 
 
 async def diagnose(room: Room, viewer: Viewer, frame: Diagnose) -> ServerFrame:
@@ -451,10 +470,12 @@ async def diagnose(room: Room, viewer: Viewer, frame: Diagnose) -> ServerFrame:
     return await diagnosis_frame(room, branch, frame.position, frame.request, viewer.words)
 
 
-async def judge_goal(room: Room, frame: JudgeGoal) -> ServerFrame:
-    """Say whether a changed rule has done the harm that its challenge asks for."""
+async def judge_goal(room: Room, frame: JudgeGoal | FindNearMiss) -> ServerFrame:
+    """Say whether a changed rule has done the harm that its challenge asks for, or how close it has come."""
     await room.give_way()
     branch = room.broadcast.stream(frame.branch).branch
+    if isinstance(frame, FindNearMiss):
+        return await near_miss_frame(room, branch, frame)
     check_position(branch, frame.position)
     return await goal_verdict(room, branch, frame)
 

@@ -43,6 +43,7 @@ from app.lab.live.guide import Guide
 from app.lab.live.playback_clock import Because, Ending, PlaybackClock
 from app.lab.live.recording import GiveWay, header_of, script_of, trace_in_slices
 from app.lab.live.shared_runs import SharedRuns
+from app.lab.live.shared_work import WorkCache
 from app.lab.live.turns import wait_for_turn
 from app.lab.live.viewer import Role, Viewer
 from app.lab.saving.generations import Generations
@@ -72,6 +73,7 @@ KEPT_WORLDS: Final = 600
 Each takes about 5 KB with its step, and a server has hundreds of rooms. An older world is recomputed by replaying up to
 64 steps.
 """
+KEPT_SWEEPS: Final = 3
 
 T = TypeVar("T")
 
@@ -162,6 +164,7 @@ class Room:
         self.standing: Standing | None = None
         self.generations = Generations()
         self.answers = AnswerCache(self.give_way, SLICE_S)
+        self.sweeps = WorkCache(KEPT_SWEEPS, SLICE_S)
         self.viewers: set[Viewer] = set()
         self.owner: RoomOwner | None = None
         self.seen_at = monotonic()

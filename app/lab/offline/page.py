@@ -43,6 +43,14 @@ WITHOUT_ROOM: Final = {
     "room/jumps.js": "export const confirmJump = null; export const isGradedAlone = () => false;",
     "input/cluster_menus.js": "export const clusterMenu = () => null;",
     "state/other_run_player.js": "export const createPlayer = null;",
+    "views/timing/timing.js": "export const createTiming = () => ({ update() {} });",
+    "views/timeline/timing_offer.js": "export const createTimingOffer = () => ({ draw() {} });",
+    "views/headline/timing_lines.js": "export const describeOutcome = null; export const timingLines = () => ({});",
+    "room/actions/timing.js": """
+        export const receiveTiming = () => false;
+        export const chooseSubject = null; export const moveAction = null; export const openTiming = null;
+        export const playMovedRun = null; export const revealBands = null; export const showKeptRun = null;
+    """,
     "views/palette.js": "export const createPalette = () => ({ open() {}, update() {} });",
 }
 """Replacements for the modules that are always imported, but show something only if the user can act."""

@@ -43,6 +43,19 @@ def awaits_answer(progress: Progress) -> bool:
     return question is not None and progress.answer_to(question.id) is None
 
 
+def may_move_action(progress: Progress, directive: str) -> bool:
+    """Return whether the outcomes of an action at other moments can't answer a question of the lesson.
+
+    The other runs play on, so all questions that are still to come count, unless a step asks to move that action.
+    """
+    steps = progress.scenario.steps
+    is_open = [step.question is not None and progress.answer_to(step.question.id) is None for step in steps]
+    for at, step in enumerate(steps[: progress.step + 1]):
+        if step.timing is not None and directive.startswith(step.timing.action) and not is_open[at]:
+            return True
+    return not progress.held and not any(is_open[progress.step :])
+
+
 def answer_documents(run: Run, answers: list[WhyAnswer], words: Words) -> Work[list[CauseAnswer]]:
     """Translate some answers, each with the rules of the step that decided it."""
     documents = []

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from dataclasses import asdict
 from html import unescape
 from typing import Any, Final
 
@@ -137,6 +138,7 @@ def _step(steps: Sequence[Step], at: int) -> dict[str, Any]:
         "sources": list(step.sources),
         "pace": step.pace,
         "viewpoint": step.viewpoint,
+        **({"timing": asdict(step.timing)} if step.timing else {}),
         "shows": list(introduced_parts(steps, at)),
         "views": list(needed_views(steps, at)),
         "subjects": list(step.subjects),

@@ -85,6 +85,17 @@ class Dashboard:
 
 
 @dataclass(slots=True, frozen=True)
+class TimingExercise:
+    """An ungraded exercise after a step: predict at which moment an action changes the outcome, and then move it.
+
+    The action is the step's last one whose line starts with `action`. `subject` names the request in the same way.
+    """
+
+    action: str
+    subject: str = ""
+
+
+@dataclass(slots=True, frozen=True)
 class Step:
     """One page of a scenario, with its text, goals and question.
 
@@ -128,6 +139,7 @@ class Step:
     is_detour: bool = False
     dashboard: Dashboard | None = None
     replaces: tuple[str, ...] = ()
+    timing: TimingExercise | None = None
 
 
 @dataclass(slots=True, frozen=True)

@@ -28,7 +28,7 @@ from app.learning.lessons.containers import (
 from app.learning.lessons.dashboard import DASHBOARD_FIELDS, parse_dashboard
 from app.learning.lessons.error import LessonError, Place, shown
 from app.learning.lessons.front_matter import FrontMatter
-from app.learning.lessons.model import MODES, Challenge, Claim, Goal, Mode, Scenario, Step
+from app.learning.lessons.model import MODES, Challenge, Claim, Goal, Mode, Scenario, Step, TimingExercise
 from app.learning.lessons.moves import parse_moves
 from app.learning.lessons.parse_figure import parse_figure
 from app.learning.lessons.parse_question import parse_question
@@ -68,6 +68,7 @@ STEP_FIELDS: Final = (
     "moves",
     "turn",
     "detour",
+    "timing",
     *DASHBOARD_FIELDS,
 )
 SLOWEST: Final = 0.1
@@ -211,7 +212,20 @@ def _step(block: Block, earlier: Sequence[str], outer: Scope, source: ScenarioSo
         figure,
         is_yes(block, "detour"),
         parse_dashboard(block, figure, earlier, scope, source.read),
+        timing=_timing(block, acts),
     )
+
+
+def _timing(block: Block, acts: Sequence[StepAction]) -> TimingExercise | None:
+    """Parse `timing: ACTION for REQUEST`. Both parts must be the start of a line in one of the step's actions."""
+    if (field := block.fields.get("timing")) is None:
+        return None
+    action, _, subject = (" ".join(part.split()) for part in field.value.partition(" for "))
+    lines = [line for each in acts for line in each.lines]
+    for start in (action, *([subject] if subject else [])):
+        if not start or not any(line.startswith(start) for line in lines):
+            raise LessonError(field.place, repr(start), "the start of a line in one of this step's actions")
+    return TimingExercise(action, subject)
 
 
 def _solution(block: Block, scope: Scope) -> str:

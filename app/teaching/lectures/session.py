@@ -15,6 +15,7 @@ from app.common.settings import Settings
 from app.common.texts import Errors, Legal
 from app.common.wire.browser import Answer, AnyBrowserFrame, Resume
 from app.common.wire.lectures import LectureOver
+from app.common.wire.schema import frame_type
 from app.common.wire.server import Accepted, Question, ServerFrame
 from app.lab.live.commands import WATCHER_FRAMES, answer
 from app.lab.live.own_work import given_until
@@ -162,7 +163,7 @@ class LectureSession(LiveLecture, Lecture):
             member.last_act = int(self.clock())
             self.subscribers.mark_changed(member.id)
         if self.state.frozen and not member.presents and not isinstance(frame, WATCHER_FRAMES):
-            raise RequestError("frozen", FROZEN, where="type", legal="seek, resume, explain, diagnose, preview")
+            raise RequestError("frozen", FROZEN, where="type", legal=", ".join(map(frame_type, WATCHER_FRAMES)))
         if isinstance(frame, Answer) and room.id == self.state.round.room and member.role == "learner":
             return self._vote(room, member, frame, role)
         return None

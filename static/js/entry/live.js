@@ -6,6 +6,7 @@
 import { listenToDrops, pickFile } from "../input/files.js";
 import { pauseWhileHidden } from "../room/hidden_tab.js";
 import { createChallengeJudge } from "../lab/challenge.js";
+import { createNearMissFinder } from "../lab/near_miss.js";
 import { createProgressSaver } from "../lab/save_progress.js";
 import { createWorkSaver } from "../lab/save_work.js";
 import { landmark, openLab } from "../lab/main.js";
@@ -170,8 +171,8 @@ async function start() {
     const startLogs = demonstration || attending
       ? null
       : createStartLogs(landmark("logs"), (action) => lab.send(action), watchRun);
-    const judge = demonstration ? null : createChallengeJudge(() => lab);
-    const views = attending?.views ?? [demonstration, startLogs, judge].filter((view) => view !== null);
+    const judges = demonstration ? [] : [createChallengeJudge(() => lab), createNearMissFinder(() => lab)];
+    const views = attending?.views ?? [demonstration, startLogs, ...judges].filter((view) => view !== null);
     /** @type {Lab} */
     const lab = openLab(roomOf(seat, attending), null, views);
     startLogs?.mount();

@@ -414,7 +414,7 @@
  */
 
 /**
- * The reply to `preview`: what happens instead, `notes` on other differences, and the state at the `end`.
+ * The reply to `preview` and `preview_move`: what happens instead, `notes` on other differences, and the `end`.
  * @typedef {object} OtherRun
  * @property {number} request
  * @property {string} says
@@ -424,12 +424,80 @@
  */
 
 /**
- * The reply to `what_if`: what has become of the question's subject on the new `branch`.
+ * The reply to `what_if` and `move_action`: what has become of the subject on the new `branch`.
  * @typedef {object} Alternative
  * @property {number} request
  * @property {string} branch
  * @property {string} original
  * @property {string} says
+ */
+
+/**
+ * The moments from `start_us` to `end_us`, which have the outcome `says`. `border` names the event at the start.
+ *
+ * `middle_us` is a moment that was tried, as close to the middle as possible.
+ * @typedef {object} TimingBand
+ * @property {number} start_us
+ * @property {number} end_us
+ * @property {number} middle_us
+ * @property {string} says
+ * @property {"harm"|"success"|"other"} kind
+ * @property {string|null} border
+ */
+
+/**
+ * The bands under one set of rules, and the number of moments that were `tried`.
+ *
+ * `moments` has a time in each gap between two events. If the row `is_sample`, a moment that wasn't tried may have
+ * another outcome than its band.
+ * @typedef {object} TimingRow
+ * @property {boolean} with_raft
+ * @property {boolean} is_sample
+ * @property {number} tried
+ * @property {number[]} moments
+ * @property {TimingBand[]} bands
+ */
+
+/**
+ * A request, election or membership change, with the position at which it began.
+ * @typedef {object} TimingSubject
+ * @property {number} position
+ * @property {string} name
+ */
+
+/**
+ * An event of the run without the moved action.
+ * @typedef {object} TimingEvent
+ * @property {number} time_us
+ * @property {string} says
+ */
+
+/**
+ * The reply to `sweep`: the bands so far for an action that happened at `time_us`, and the subjects to choose from.
+ *
+ * The first row has the run's own rules, and so have the `events`. If a rule is changed, a second row has Raft's.
+ * @typedef {object} Timing
+ * @property {number} request
+ * @property {boolean} is_complete
+ * @property {string} directive
+ * @property {number} time_us
+ * @property {number} subject
+ * @property {TimingSubject[]} subjects
+ * @property {TimingRow[]} rows
+ * @property {TimingEvent[]} events
+ */
+
+/**
+ * The reply to `find_near_miss`. The action at the position `action` would reach the goal at `time_us`.
+ *
+ * A sweep with this `subject` shows that. All three are null if no move helps, or if the attempt isn't over.
+ * @typedef {object} NearMiss
+ * @property {number} request
+ * @property {boolean} is_complete
+ * @property {boolean} is_over
+ * @property {number|null} action
+ * @property {number|null} subject
+ * @property {number|null} time_us
  */
 
 /**
@@ -742,6 +810,8 @@
  *   ({type: "alternative"} & Alternative) |
  *   ({type: "diagnosis"} & Diagnosis) |
  *   ({type: "goal_verdict"} & GoalVerdict) |
+ *   ({type: "timing"} & Timing) |
+ *   ({type: "near_miss"} & NearMiss) |
  *   ({type: "goals"} & Goals) |
  *   ({type: "question"} & Question) |
  *   ({type: "viewers"} & Viewers) |
@@ -751,7 +821,7 @@
  */
 
 /** The types of the frames that the server sends. */
-export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "other_run", "alternative", "diagnosis", "goal_verdict", "goals", "question", "viewers", "heartbeat", "search"]);
+export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "other_run", "alternative", "diagnosis", "goal_verdict", "timing", "near_miss", "goals", "question", "viewers", "heartbeat", "search"]);
 
 /**
  * A frame from the browser, before the socket adds `request`.
@@ -777,6 +847,10 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  *   {branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean, client: string, answer: number, action: number, with_raft: boolean, type: "what_if", as_previewed: boolean} |
  *   {type: "diagnose", branch: string, position: number} |
  *   {type: "judge_goal", branch: string, position: number, variant: string} |
+ *   {type: "find_near_miss", branch: string, variant: string} |
+ *   {branch: string, action: number, subject: number|null, now: number, type: "sweep"} |
+ *   {branch: string, action: number, subject: number|null, now: number, time_us: number|null, with_raft: boolean, type: "preview_move"} |
+ *   {branch: string, action: number, subject: number|null, now: number, time_us: number|null, with_raft: boolean, type: "move_action"} |
  *   {type: "answer", question: string, choice: string|null} |
  *   {type: "find_break", variant: string, seed: number, any_cluster: boolean} |
  *   {type: "cancel_search"} |
@@ -785,7 +859,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  */
 
 /** The types of the frames that need a `request` number, which the reply repeats. */
-export const NUMBERED = new Set(["intervene", "act", "restart_step", "open_step", "skip_question", "step", "next_interesting", "fork", "seek", "explain", "preview", "what_if", "diagnose", "judge_goal", "answer", "find_break", "sync"]);
+export const NUMBERED = new Set(["intervene", "act", "restart_step", "open_step", "skip_question", "step", "next_interesting", "fork", "seek", "explain", "preview", "what_if", "diagnose", "judge_goal", "find_near_miss", "sweep", "preview_move", "move_action", "answer", "find_break", "sync"]);
 
 /** The verbs of Raft script that disturb no lesson and need no undo. */
 export const HARMLESS_VERBS = new Set(["client", "deliver", "heartbeat"]);

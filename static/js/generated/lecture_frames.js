@@ -266,7 +266,8 @@
  *
  * `opened` lists the panels that the presenter has opened in that step. `acted` has the lesson's actions that are
  * done, `failed` one that did not work, and `rewound` the position at which the next one starts, if that is in the
- * past. `turn` grows whenever another of the presenter's windows takes the lead. `why` names the open answer.
+ * past. `turn` grows whenever another of the presenter's windows takes the lead. `why` names the open answer,
+ * and `timing` the action that is being moved.
  * @typedef {object} Looked
  * @property {string} branch
  * @property {number|null} position
@@ -280,6 +281,7 @@
  * @property {number|null} rewound
  * @property {number|null} turn
  * @property {string|null} why
+ * @property {string|null} timing
  */
 
 /**

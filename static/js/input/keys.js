@@ -70,14 +70,15 @@ function everywhere(lab) {
 }
 
 /**
- * Return the action for Escape: close the side panel, the other run or the diagnosis, else clear the selection, else
- * leave projector mode.
+ * Return the action for Escape: close the side panel, the strip, the other run or the diagnosis, else clear the
+ * selection, else leave projector mode.
  * @param {Lab} lab
  * @returns {Action}
  */
 function leave(lab) {
   const { side, projector, selection, viewpoint } = lab.uiState;
   if (side) return { type: "side", side: null };
+  if (lab.uiState.timing) return { type: "close_timing" };
   if (lab.uiState.otherRun?.isShown) return { type: "other_run", change: null };
   if (lab.uiState.isDiagnosing) return { type: "show_diagnosis", on: false };
   if (viewpoint && !selection) return { type: "viewpoint", server: null };

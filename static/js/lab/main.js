@@ -41,6 +41,7 @@ import { createSuggestions } from "../views/suggestions/suggestions.js";
 import { createTabBar } from "../views/tab_bar.js";
 import { createTermColours } from "../views/term_colours.js";
 import { createTimeline } from "../views/timeline/timeline.js";
+import { createTiming } from "../views/timing/timing.js";
 import { createToasts } from "../views/toast.js";
 import { createTop } from "../views/top.js";
 import { createViewpointFilter } from "../views/viewpoint/viewpoint.js";
@@ -127,7 +128,7 @@ function setConnection(lab, connection) {
     // No reply will arrive, so the buttons must not wait for one.
     lab.pendingActions.clear();
     lab.askedSubjects.clear();
-    lab.uiState.otherRun = null;
+    lab.uiState.otherRun = lab.uiState.timing = null;
     lab.deferred = [];
     lab.uiState.syncRequest = null;
     lab.uiState.acting = false;
@@ -162,7 +163,7 @@ const createEditorLink = (send) => ({
 });
 
 /**
- * Wrap a view, so that it draws the other run while the Why tab shows one.
+ * Wrap a view, so that it draws the other run while the Why tab or the strip shows one.
  * @param {View} view
  * @returns {View}
  */
@@ -190,6 +191,7 @@ const makeViews = (send, asSeen, client, actions, narrator) => [
   inOtherRun(client),
   asSeen(createLogs(landmark("logs"), send)),
   createTimeline(landmark("time"), send),
+  createTiming(landmark("time"), send),
   createInspector(landmark("inspector"), send),
   createLesson(landmark("lesson"), send, (says, isNewStep) => narrator.read(says, isNewStep)),
   createSide(landmark("lesson"), send),

@@ -5,6 +5,7 @@
 
 import { remember, showPanel } from "../page/shell.js";
 import { shownCause, subjectAt } from "../state/answers.js";
+import { ownMove, previewedEnd } from "../state/timing.js";
 import { openQuestion } from "../state/view_model.js";
 import { compare, goTo, undo } from "./actions/branches.js";
 import { notifyUnavailable, sendOrNotify } from "./actions/guards.js";
@@ -59,6 +60,7 @@ import {
   step,
 } from "./actions/playback.js";
 import { explain, findBreak, fork, switchBranch, watchHarm } from "./actions/requests.js";
+import { chooseSubject, moveAction, openTiming, playMovedRun, revealBands, showKeptRun } from "./actions/timing.js";
 
 const PLAYBACK = new Set(["play", "pause", "step", "interesting"]);
 /** These actions open panels that no single server could see. */
@@ -83,6 +85,17 @@ const MOVES_PLAYHEAD = new Set([
   "open_step",
   "read",
 ]);
+
+/**
+ * Return whether an action closes *Earlier or later?*. A run that has become a branch can be inspected while it is open.
+ * @param {Lab} lab
+ * @param {Action} action
+ */
+function leavesTiming({ uiState: { timing }, playhead }, { type }) {
+  if (!timing || timing.isFollowed || (type === "undo" && timing.kept)) return false;
+  const isInspecting = ["select", "tab"].includes(type) && !previewedEnd(timing, playhead.branch);
+  return MOVES_PLAYHEAD.has(type) || type === "other_run" || (LEAVES_OTHER_RUN.has(type) && !isInspecting);
+}
 
 /**
  * Check whether an action would be refused only because the answer to a question is not confirmed yet.
@@ -144,7 +157,7 @@ export function createSend(lab) {
     branch: ({ branch }) => switchBranch(lab, branch),
     rename: ({ branch, name }) => sendOrNotify(lab, { type: "rename_branch", branch, name }),
     fork: ({ position }) => fork(lab, position ?? playhead.target),
-    undo: () => undo(lab),
+    undo: () => uiState.timing?.sweep ? moveAction(lab, ownMove(uiState.timing.sweep), true) : undo(lab),
     tab: ({ tab }) => openTab(lab, tab),
     view: ({ view }) => showView(lab, view),
     dismiss_harm: () => dismissHarm(lab),
@@ -154,6 +167,13 @@ export function createSend(lab) {
     other_run: ({ change }) => showOtherRun(lab, change),
     play_other_run: ({ plays }) => playOtherRun(lab, plays),
     keep_other_run: ({ compares }) => keepOtherRun(lab, compares),
+    open_timing: (action) => openTiming(lab, action),
+    close_timing: () => void (uiState.timing = null),
+    choose_subject: ({ subject }) => chooseSubject(lab, subject),
+    move_action: ({ move, keeps }) => moveAction(lab, move, keeps),
+    reveal_bands: () => revealBands(lab),
+    show_kept_run: ({ move }) => showKeptRun(lab, move),
+    play_moved_run: () => playMovedRun(lab),
     show_inspector: () => showInspector(lab),
     ask_why: () => askAboutNewest(lab),
     choose_question: ({ question }) => {
@@ -217,6 +237,7 @@ export function createSend(lab) {
     const handle = /** @type {(action: any) => void} */ (handlers[action.type]);
     if (MOVES_PLAYHEAD.has(action.type)) uiState.stepping = action.type === "step" || action.type === "interesting";
     if (MOVES_PLAYHEAD.has(action.type) || LEAVES_OTHER_RUN.has(action.type)) uiState.otherRun = null;
+    if (leavesTiming(lab, action)) uiState.timing = null;
     if (SHOWS_EVERYTHING.has(action.type)) uiState.viewpoint = null;
     if (mustWait(lab, action)) lab.deferred.push(action);
     else handle(action);

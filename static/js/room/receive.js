@@ -8,6 +8,7 @@ import { continueIntervention, reportFailure, UNDO } from "./actions/interventio
 import { adoptPace } from "./actions/playback.js";
 import { followOtherRun, receiveOtherRun } from "./actions/other_run.js";
 import { sync } from "./actions/requests.js";
+import { receiveTiming } from "./actions/timing.js";
 import { precedes, withAct } from "./acted.js";
 import { ask, PAUSED, REFUSAL, WAIT } from "./lab.js";
 import { setPhrases, translate } from "../raft/phrases.js";
@@ -358,17 +359,18 @@ export function createReceive(lab) {
       lab.askedSubjects.delete(frame.request);
       followOtherRun(lab);
     },
-    other_run: (frame) => {
-      translateViolations(frame.end.state.violations);
-      receiveOtherRun(lab, frame);
-    },
+    other_run: (frame) => receiveOtherRun(lab, frame),
     alternative: ({ original }) => {
       // The new branch arrives after this reply.
       lab.deferred.push({ type: "live" });
       if (uiState.comparesOtherRun) lab.deferred.push({ type: "compare", branch: original });
+      uiState.comparesOtherRun = false;
       sync(lab);
     },
     goal_verdict: (frame) => void (uiState.goalVerdict = frame),
+    near_miss: (frame) => void (uiState.nearMissReply = frame),
+    // The bands of a strip that has been closed since.
+    timing: () => {},
     diagnosis: (frame) => void (uiState.diagnosis = { ...frame, drawn: frame.attempts.length - 1 }),
     goals: (frame) => {
       const { opening, skipped, latest, shown_outcomes: shownOutcomes, locked_answers: lockedAnswers, unasked } = frame;
@@ -397,7 +399,8 @@ export function createReceive(lab) {
   return (frame) => {
     // During playback, new steps are drawn when the playhead reaches them.
     const grows = frame.type === "steps" && lab.playhead.live && uiState.pace.playing && lab.resumeFrom === null;
-    /** @type {(frame: any) => void} */ (handlers[frame.type])(frame);
+    if (frame.type === "other_run") translateViolations(frame.end.state.violations);
+    if (!receiveTiming(lab, frame)) /** @type {(frame: any) => void} */ (handlers[frame.type])(frame);
     if (!grows) lab.changed();
     else if (frame.steps.length > 0 || lab.playhead.rate === 0) lab.grown();
   };

@@ -1,14 +1,14 @@
-// The run without one action, or with Raft's rule, which the views of the cluster draw in place of the user's own.
+// The run with Raft's rule, or with a moved action, which the views of the cluster draw in place of the user's own.
 
 /** @import { State, Step } from "../generated/state.js" */
 /** @import { ViewModel } from "../types/view.js" */
 /** @import { UiState } from "./view_model.js" */
 
-import { t } from "../words/translate.js";
+import { previewedEnd } from "./timing.js";
 
 /**
- * The removal of the action at a position or, `with_raft`, Raft's rules from the decision there on.
- * @typedef {{action: number, with_raft: boolean}} Change
+ * Raft's rules from the decision at the position `action` on.
+ * @typedef {{action: number, with_raft: true}} Change
  */
 
 /**
@@ -31,14 +31,11 @@ import { t } from "../words/translate.js";
 /** @type {Step[]} */
 const NO_STEPS = [];
 
-/** @param {Change} change */
-export const nameChange = ({ with_raft }) => with_raft ? t("With Raft’s rule") : t("Without that action");
-
 /**
  * @param {Change|null|undefined} one
  * @param {Change} other
  */
-export const isSameChange = (one, other) => one?.action === other.action && one.with_raft === other.with_raft;
+export const isSameChange = (one, other) => one?.action === other.action;
 
 /**
  * Return the other run for as long as its answer is open.
@@ -51,8 +48,10 @@ export const openOtherRun = ({ otherRun }, answer) =>
 /**
  * Return the moment of the other run that is on the screen, if any. It is the end, unless the run is playing.
  * @param {ViewModel} vm
+ * @returns {Moment|undefined}
  */
-export const shownEnd = ({ otherRun }) => otherRun?.isShown ? otherRun.playing ?? otherRun.end : undefined;
+export const shownEnd = ({ otherRun, timing, branch }) =>
+  otherRun?.isShown ? otherRun.playing ?? otherRun.end : previewedEnd(timing, branch);
 
 /**
  * Return a view model with the other run, which can only be looked at. If none is shown, return the same.
@@ -68,7 +67,7 @@ export function withOtherRun(vm) {
     state,
     time_us,
     position: state.position,
-    branch: `other ${vm.otherRun?.request}`,
+    branch: `other ${vm.otherRun?.request ?? vm.timing?.end?.request}`,
     edge: { position: state.position, time_us },
     violations: state.violations,
     previous: null,

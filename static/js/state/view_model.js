@@ -65,6 +65,9 @@ import { speedAfter } from "./pacing.js";
  * @property {import("../types/view.js").WhySubject} [answeredSubject] the subject of `why`, which can be an earlier one
  * @property {import("./other_run.js").OtherRun|null} [otherRun]
  * @property {boolean} [comparesOtherRun] whether the branch that is being made of it opens in the comparison
+ * @property {ViewModel["timing"]} [timing]
+ * @property {ViewModel["nearMiss"]} [nearMiss]
+ * @property {import("../generated/frames.js").NearMiss} [nearMissReply] the room's latest reply about one
  * @property {string} [inspectedStep] the lesson step in which the user has asked for the inspector
  * @property {string} [chosenQuestion] the one of its questions that the user has chosen
  * @property {import("./answers.js").FollowedAnswer|null} [followedAnswer]
@@ -347,6 +350,8 @@ export function viewModel(store, playhead, uiState, at_ms) {
     followedSubject: uiState.followedAnswer?.subject,
     answer,
     otherRun: openOtherRun(uiState, answer),
+    timing: uiState.timing,
+    nearMiss: uiState.nearMiss,
     isLoading: edge.position < (branches.find(({ id }) => id === branch)?.last_position ?? 0),
     isDiagnosing: Boolean(uiState.isDiagnosing) && uiState.tab === "why",
     diagnosis: uiState.diagnosis ?? null,

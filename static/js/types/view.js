@@ -213,6 +213,8 @@
  * @property {WhySubject} [whySubject] what `why` was last requested for
  * @property {import("../generated/frames.js").CauseAnswer|null} [answer] the one of its answers that the Why tab shows
  * @property {import("../state/other_run.js").OtherRun|null} [otherRun] the other run that was tried for that answer
+ * @property {import("../state/timing.js").Timing|null} [timing] the strip *Earlier or later?*, while it is open
+ * @property {import("../state/timing.js").NearMiss|null} [nearMiss] how the attempt on the screen could reach its goal
  * @property {boolean} [isLoading] whether steps that the branch had already taken are still on their way
  * @property {boolean} [isDiagnosing] the Why tab shows why there is no progress
  * @property {(Diagnosis & {drawn: number})|null} [diagnosis] `drawn` is the number of the attempt on the stage
@@ -322,7 +324,10 @@
  *   {type: "retry"} | {type: "side", side: Side|null} | {type: "find_break", variant: string, seed: number} |
  *   {type: "show_cause", figure: import("../generated/frames.js").StepFigure|null} | {type: "show_inspector"} |
  *   {type: "other_run", change: import("../state/other_run.js").Change|null} | {type: "keep_other_run", compares: boolean} |
- *   {type: "play_other_run", plays: boolean} |
+ *   {type: "play_other_run", plays: boolean} | {type: "choose_subject", subject: number} |
+ *   {type: "open_timing", position: number, subject?: number|null, isRemoved?: boolean, isPredicting?: boolean} |
+ *   {type: "move_action", move: import("../state/timing.js").Move, keeps?: boolean} | {type: "close_timing"} |
+ *   {type: "show_kept_run", move: import("../state/timing.js").Move} | {type: "reveal_bands"} | {type: "play_moved_run"} |
  *   {type: "cancel_search"} | {type: "show_moment", branch: string, position: number} |
  *   {type: "watch_again", from: number, to: number} |
  *   {type: "watch_harm"|"start_challenge", variant: string} | {type: "play_branch", branch: string, position: number} |

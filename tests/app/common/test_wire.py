@@ -21,6 +21,7 @@ from raft_core.trace.events import step_document
 
 LIMIT = 4_096
 
+SWEEP = {"request": 5, "branch": "main", "action": 3, "subject": None, "now": 9}
 CHANGE = {"answer": 0, "action": 1, "with_raft": False}
 SUBJECT = {"server": None, "index": 0, "now": 0, "is_stall": False, "client": ""}
 INTERVENTION = {"type": "intervene", "request": 1, "directive": "cut S1-S2"}
@@ -58,6 +59,10 @@ LEGAL: list[dict[str, Any]] = [
     {"type": "what_if", "request": 5, "branch": "main", "position": 3, **SUBJECT, **CHANGE, "as_previewed": False},
     {"type": "diagnose", "request": 5, "branch": "main", "position": 3},
     {"type": "judge_goal", "request": 5, "branch": "main", "position": 3, "variant": "votes_twice"},
+    {"type": "find_near_miss", "request": 5, "branch": "main", "variant": "votes_twice"},
+    {"type": "sweep", **SWEEP},
+    {"type": "preview_move", **SWEEP, "time_us": None, "with_raft": False},
+    {"type": "move_action", **SWEEP, "time_us": 4_000_000, "with_raft": True},
     {"type": "explain", "request": 5, "branch": "main", "position": 3, **SUBJECT},
     {"type": "explain", "request": 5, "branch": "main", "position": 3, **SUBJECT, "server": "S4", "index": 2},
     {"type": "answer", "request": 6, "question": "who", "choice": "a"},

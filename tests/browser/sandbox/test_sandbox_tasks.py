@@ -38,7 +38,7 @@ def name_of(server: Locator) -> str:
 
 def test_one_suggestion_is_shown_and_another_can_be_picked_or_all_hidden(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab")
-    expect(lab.suggestion).to_have_text(re.compile(r"^Try: press Play.*1 of 10$"))
+    expect(lab.suggestion).to_have_text(re.compile(r"^Try: press Play.*1 of 11$"))
     lab.suggestion.click()
     expect(lab.pause).to_be_visible()
     assert "press Play" not in lab.suggestion.inner_text()

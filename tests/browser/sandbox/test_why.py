@@ -79,7 +79,8 @@ def test_servers_entries_and_requests_offer_their_own_questions(page, server):
     expect(question).to_have_text("Why has “write x = 2” not been answered?")
     why.get_by_role("button", name="Why is x = 2 not committed?").click()
     why.get_by_role("button", name="What if I had not? S3 crashed.").click()
-    expect(why.get_by_role("status")).to_contain_text("Without that action, x = 2 is committed and is on")
+    expect(lab.headline).to_have_text("The client gets OK, and x = 2 survives.")
+    expect(lab.situation).to_have_text("This is how the run ends without the crash.")
 
 
 def test_a_snapshot_is_asked_about_and_a_servers_menu_leaves_the_answer_free(page, server):
@@ -150,11 +151,15 @@ def test_the_projector_and_the_class_follow_the_presenters_question_and_moment(n
         expect(hall.projector.locator(".why-t")).to_be_in_viewport()
         why.get_by_role("button", name="What if I had not? S1 crashed.").click()
         for page in hall.pages:
-            expect(page.locator(".other-run")).to_contain_text("Without that action, S1 still leads")
-            expect(Lab(page).headline).to_contain_text("Without that action, at")
-        expect(hall.projector.locator(".other-run > p")).to_be_in_viewport()
-        expect(why.get_by_role("button", name="Continue in that run")).to_have_count(0)
-        why.get_by_role("button", name="What happened").click()
+            expect(Lab(page).headline).to_contain_text("S1 still leads")
+            expect(page.get_by_role("slider", name="Time of the crash")).to_be_in_viewport(ratio=1)
+        handle = hall.lab.get_by_role("slider", name="Time of the crash")
+        handle.press("End")
+        expect(Lab(hall.lab).situation).to_contain_text("with the crash at")
+        for page in hall.pages:
+            expect(Lab(page).situation).to_contain_text(f"with the crash at {handle.get_attribute('aria-valuenow')} s")
+        expect(hall.lab.get_by_role("button", name="Keep it")).to_have_count(0)
+        handle.press("Escape")
         for page in hall.pages:
             expect(page.locator("[data-other-run]")).to_have_count(0)
 

@@ -250,10 +250,9 @@ def test_why_is_answered_and_the_run_is_repeated_without_an_action(page, host):
         lab.server("S2").click()
         page.get_by_role("menuitem", name=item).first.click()
     lab.inspector.get_by_role("button", name="What if I had not? S2 crashed.").click()
-    expect(lab.inspector.locator(".other-run")).to_contain_text(
-        re.compile(r"Without that action, .*S2 (is a|leads|still)")
-    )
-    expect(lab.headline).to_contain_text("Without that action, at")
+    expect(lab.situation).to_have_text("This is how the run ends without the crash.")
+    expect(lab.headline).to_contain_text("wins the election for term 1.")
+    expect(page.get_by_role("button", name="Play it")).to_be_enabled()
 
 
 def test_a_puzzle_is_solved(page, host):

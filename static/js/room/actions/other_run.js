@@ -1,4 +1,4 @@
-// Actions on the run without one action, or with Raft's rule.
+// Actions on the run with Raft's rule.
 
 /** @import { Change } from "../../state/other_run.js" */
 /** @import { OtherRun } from "../../generated/frames.js" */

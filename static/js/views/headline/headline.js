@@ -8,14 +8,16 @@
 
 import { html, icon, render } from "../../page/html.js";
 import { unbroken } from "../../raft/commands.js";
-import { nameChange, shownEnd } from "../../state/other_run.js";
+import { shownEnd } from "../../state/other_run.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { hidesCounts } from "../../state/view_model.js";
 import { seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
+import { timingLink } from "../timing/link.js";
 import { describeAftermath, describeAlarm, harmNews, keptNews } from "./alarm.js";
 import { createNewsFinder } from "./news.js";
 import { describeSituation, isTrouble } from "./situation.js";
+import { describeOutcome, timingLines } from "./timing_lines.js";
 import { chooseWhyLink, isBeaten } from "./why_link.js";
 
 /**
@@ -32,7 +34,7 @@ const DEPARTURE_STAY_MS = 4000;
 
 /**
  * @typedef {Situation & {says: string, alarming: boolean, link: WhyLink|null, isKept: boolean, isOtherRun: boolean,
- *   viewpoint: string|null}} Lines
+ *   viewpoint: string|null, isHarm?: boolean, nearMiss?: ViewModel["nearMiss"]}} Lines
  */
 
 /**
@@ -51,14 +53,15 @@ function askWhy(subject, send) {
  * @param {Send} send
  * @param {() => void} explain
  */
-function headline({ says, link, isKept, isOtherRun, viewpoint, verdict }, second, send, explain) {
+function headline({ says, link, isKept, isOtherRun, viewpoint, verdict, nearMiss }, second, send, explain) {
   const showAll = () => send({ type: "viewpoint", server: null });
   const goBack = () => send({ type: "other_run", change: null });
   const dismiss = () => send({ type: "dismiss_harm" });
   const ask = () =>
     link?.position ? askWhy({ position: link.position }, send) : send({ type: "show_diagnosis", on: true });
-  const followUp = link && link.about !== "news" &&
-    html`${" "}<button type="button" @click="${ask}">${link.label}</button>`;
+  const followUp = nearMiss
+    ? html`${" "}${timingLink(send, nearMiss.action, { subject: nearMiss.subject })}`
+    : link && link.about !== "news" && html`${" "}<button type="button" @click="${ask}">${link.label}</button>`;
   return html`
     <p>${says}</p>
     <button type="button" ?hidden="${!isKept && link?.about !== "news"}" @click="${explain}">${t("Why?")}</button>
@@ -127,7 +130,7 @@ export function createHeadline(root, send, announce) {
   function draw() {
     if (!drawn) return;
     root.toggleAttribute("data-alarming", drawn.alarming);
-    root.toggleAttribute("data-harm", Boolean((kept ?? shown)?.isHarm));
+    root.toggleAttribute("data-harm", Boolean(drawn.isHarm ?? (kept ?? shown)?.isHarm));
     document.body.toggleAttribute("data-other-run", drawn.isOtherRun);
     if (drawn.viewpoint) document.body.dataset.viewpoint = drawn.viewpoint;
     else delete document.body.dataset.viewpoint;
@@ -162,10 +165,11 @@ export function createHeadline(root, send, announce) {
    */
   function nextNews(vm) {
     if (vm.otherRun && shownEnd(vm)) {
-      const says = (vm.otherRun.change.with_raft && shownEnd(vm)?.says) ||
-        t("{run}, at {seconds} s", { run: nameChange(vm.otherRun.change), seconds: seconds(vm.time_us, 1) });
+      const says = shownEnd(vm)?.says || t("With Raft’s rule, at {seconds} s", { seconds: seconds(vm.time_us, 1) });
       return { says, position: 0, alarming: false };
     }
+    // The strip's handle tells screen readers the same.
+    if (vm.timing?.sweep) return { says: describeOutcome(vm.timing), position: 0, alarming: false };
     /** @type {News} */
     const news = vm.viewpoint
       ? { says: t("As {id} sees it", { id: vm.viewpoint }), position: 0, alarming: false }
@@ -204,7 +208,7 @@ export function createHeadline(root, send, announce) {
   return {
     update(vm) {
       if (!vm.state) return;
-      const verdict = vm.viewpoint || shownEnd(vm) ? null : keptNews(vm);
+      const verdict = vm.viewpoint || shownEnd(vm) || vm.timing?.sweep ? null : keptNews(vm);
       if (shown && verdict?.isHarm && verdict.position !== kept?.position) announce(verdict.says);
       [kept, shown] = [verdict, nextNews(vm)];
       situation = nextSituation(vm, vm.state);
@@ -220,7 +224,9 @@ export function createHeadline(root, send, announce) {
         isKept: Boolean(kept),
         isOtherRun: Boolean(shownEnd(vm)),
         viewpoint: vm.viewpoint ?? null,
+        ...timingLines(vm, Boolean(kept)),
       };
+      if (lines.nearMiss && !drawn?.nearMiss) announce(lines.wordings[0]);
       // Drawing measures the page, which is too slow for every frame.
       if (JSON.stringify(lines) === JSON.stringify(drawn)) return;
       drawn = lines;

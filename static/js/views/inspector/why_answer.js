@@ -3,7 +3,8 @@
 import { html } from "../../page/html.js";
 import { unbroken } from "../../raft/commands.js";
 import { decisionOf, figureOf, isShown } from "../../state/answers.js";
-import { isSameChange, nameChange } from "../../state/other_run.js";
+import { isSameChange } from "../../state/other_run.js";
+import { mayMove } from "../../state/timing.js";
 import { isFreePlay } from "../../state/view_model.js";
 import { seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
@@ -25,16 +26,14 @@ function drawMoment(moment, vm, send) {
   const { position, says, directive, targets } = moment;
   const isSelected = isShown(moment, vm);
   const toggle = () => send({ type: "show_cause", figure: isSelected ? null : figureOf(moment, vm.branch) });
-  const change = { action: position, with_raft: false };
-  const isTried = directive !== "" && isSameChange(vm.otherRun?.change, change);
-  const whatIf = () => send({ type: "other_run", change });
+  const whatIf = () => send({ type: "open_timing", position, subject: vm.why?.position, isRemoved: true });
   const why = () => {
     const selection = { kind: /** @type {const} */ ("event"), id: String(position), position, server: targets[0] };
     // The answers are in the present tense, so the stage must show their moment.
     send({ type: "seek", position });
     send({ type: "select", selection });
   };
-  const mayRepeat = directive !== "" && !moment.is_subject && !vm.recorded;
+  const mayRepeat = directive !== "" && !moment.is_subject && mayMove(vm, stepAt(vm.steps, position));
   const link = (/** @type {string} */ label, /** @type {() => void} */ act) =>
     html`<button type="button" class="cause-link" aria-label="${label} ${says}" @click="${act}">${label}</button>`;
   return html`
@@ -45,7 +44,6 @@ function drawMoment(moment, vm, send) {
       ${moment.instead ? html`<span class="changed-rule">${t("changed rule")}</span>` : null}
       ${mayRepeat && link(t("What if I had not?"), whatIf)}${moment.has_why && link(t("And why that?"), why)}
       <span class="num faint">${t("{seconds} s", { seconds: seconds(moment.time_us) })}</span>
-      ${isTried && drawOtherRun(change, vm, send)}
     </li>
   `;
 }
@@ -75,7 +73,7 @@ function drawOtherRun(change, vm, send) {
   return html`
     <div class="other-run" ?data-tried="${Boolean(other)}">
       <div class="seg" role="group" aria-label="${t("Run on the screen")}">
-        ${side(t("What happened"), false)}${side(other ? nameChange(change) : t("Try it with Raft’s rule"), true)}
+        ${side(t("What happened"), false)}${side(other ? t("With Raft’s rule") : t("Try it with Raft’s rule"), true)}
       </div>
       <p role="status">${other && unbroken(end?.says ?? t("Playing the other run…"))}</p>
       ${end?.notes ? html`<small>${unbroken(end.notes)}</small>` : null}

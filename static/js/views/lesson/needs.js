@@ -68,8 +68,10 @@ function fitPhone({ views, subjects, evidence = [] }) {
  */
 export function needsOf(status, text) {
   const { vm, step, question, ending } = status;
-  const figure = ending?.isShown ? ending.figure : null;
-  const picture = pictureOf(step, figure, question?.picks);
+  const figure = ending?.isShown && !vm.timing ? ending.figure : null;
+  // Only the stage and the logs can show a run whose action was moved.
+  const shown = vm.timing ? { ...step, views: ["stage", "logs", "clients"], targets: [] } : step;
+  const picture = pictureOf(shown, figure, question?.picks);
   const first = windowIs("tabbed") && !figure && needsStageFirst(status) ? ["stage"] : [];
   const views = [...new Set([...first, ...picture.views, ...keptViews(status)])];
   const isOpen = question?.state === "open" || (isVoting(vm) && vm.inAssignment?.vote?.question === step.question);

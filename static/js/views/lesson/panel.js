@@ -30,6 +30,7 @@ import { LessonSheet } from "./sheet.js";
 import { LessonSpeech } from "./speech.js";
 import { blockingReason, isTextPast, offersRestart, statusOf } from "./status.js";
 import { StepText } from "./step_text.js";
+import { timingExercise } from "./timing_exercise.js";
 import { markEnglish, untranslatedNotice } from "./untranslated.js";
 import { showTooltips } from "./words.js";
 
@@ -168,6 +169,7 @@ export function createLessonPanel(root, draw, send, read) {
       ${lateResultNotice(status, go)}
       ${text.conclusion}
       ${conclusionNotice(status, send)}
+      ${timingExercise(status, send)}
       ${figureButton(status, send)}
       ${sheet.update(status)}
       ${!(step.moves?.length && status.isReached) && hints}

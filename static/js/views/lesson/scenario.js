@@ -28,6 +28,7 @@
  * @property {{subjects: import("../../types/view.js").Subject[], hides_values?: boolean, rule?: string,
  *   views?: string[]}|null} [figure] set if the step ends on a figure
  * @property {import("../../types/view.js").StepDashboard} [dashboard]
+ * @property {{action: string, subject: string}} [timing] the starts of the lines of an action to move, and of a request
  * @property {boolean} [is_detour] whether the next step goes back to where this one began
  * @property {string} [reveal] HTML, shown once the goals are met
  * @typedef {{id: string, title: string, steps: LessonStep[], number?: number, of?: number, challenge?: boolean,

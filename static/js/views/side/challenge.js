@@ -8,8 +8,10 @@ import { html, icon } from "../../page/html.js";
 import { readFromTab, saveInTab } from "../../page/tab_storage.js";
 import { describeChallengeMove, describeStart, nameGoal, nameHarm } from "../../raft/challenges.js";
 import { isUnsafe } from "../../raft/properties.js";
+import { describeNearMiss } from "../../raft/timing.js";
 import { decisionOf } from "../../state/answers.js";
 import { t } from "../../words/translate.js";
+import { timingLink } from "../timing/link.js";
 
 /**
  * Create a function that returns the card for the challenge of a view model.
@@ -72,6 +74,13 @@ export function createChallengeCard(send, redraw) {
    * @param {ViewModel} vm
    */
   function outcome({ goal, success }, vm) {
+    if (vm.nearMiss) {
+      const { action, subject } = vm.nearMiss;
+      return html`
+        <p>${describeNearMiss(vm.nearMiss)}</p>
+        <div class="sideacts">${timingLink(send, action, { subject, look: "btn sm primary" })}</div>
+      `;
+    }
     if (!success) {
       return vm.violations.some(isUnsafe) &&
         html`<p>${t("Safety is already broken, but the goal is not reached yet. Go on, or rewind and try again.")}</p>`;

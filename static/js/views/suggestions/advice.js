@@ -16,6 +16,11 @@ export const SUGGESTIONS = [
   { id: "heal", title: t("Heal the network"), how: t("Try: drag the old leader back.") },
   { id: "crash", title: t("Replace a crashed leader"), how: t("Try: click the leader, and crash it.") },
   { id: "why", title: t("Ask why"), how: t("Try: click “Why?” beside the sentence above.") },
+  {
+    id: "move",
+    title: t("Move a fault in time"),
+    how: t("Try: click your crash in the timeline, then “Earlier or later?”."),
+  },
   { id: "split", title: t("Split a vote"), how: t("Try: pause, time out two followers, and play.") },
   { id: "fork", title: t("Change the past"), how: t("Try: rewind, and do something else there.") },
   { id: "compare", title: t("Compare two branches"), how: t("Try: press Compare to see both histories.") },

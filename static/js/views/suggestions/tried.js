@@ -117,6 +117,7 @@ export function createTriedFinder() {
       if (position <= vm.position || activity === "break") met.add(activity);
     }
     if (vm.selection?.kind === "event" || vm.isDiagnosing) met.add("why");
+    if (vm.timing) met.add("move");
     if (vm.branches.length > 1) met.add("fork");
     if (vm.compare) met.add("compare");
     const { state } = vm;

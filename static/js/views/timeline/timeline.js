@@ -16,6 +16,7 @@ import { createCauseMarks } from "./cause_marks.js";
 import { LookAhead } from "./future.js";
 import { figureRange } from "./figure_lanes.js";
 import { LaneDrawing } from "./lanes.js";
+import { createTimingOffer } from "./timing_offer.js";
 import { createTransport } from "./transport.js";
 
 /**
@@ -47,6 +48,7 @@ class Timeline {
   #branches = new BranchLane();
   #transport;
   #causeMarks;
+  #timingOffer;
   #playhead = el("span", { class: "playhead" });
   #animation = new LinearAnimation(this.#playhead);
   /** @type {Waypoint[]} */
@@ -71,6 +73,7 @@ class Timeline {
     this.#causeMarks = createCauseMarks(send);
     this.#slider.append(...this.#drawing.nodes, this.#branches.node, this.#playhead, this.#causeMarks.node);
     const { start, end } = this.#transport;
+    this.#timingOffer = createTimingOffer(root, send);
     root.prepend(start, this.#slider, end);
     this.#listen();
     new ResizeObserver(() => this.#resize()).observe(this.#drawing.ruler.track);
@@ -176,6 +179,7 @@ class Timeline {
     this.#branches.future.update(vm, ahead, shown);
     this.#drawPlayhead(vm, axis, way);
     this.#causeMarks.draw(vm, axis, this.#textPx);
+    this.#timingOffer.draw(vm, this.#playhead);
     this.#updateAria(vm);
   }
 

@@ -7,6 +7,7 @@
 import { lastIntervention } from "../../../room/actions/branches.js";
 import { isShown } from "../../../state/answers.js";
 import { followOtherRun } from "../../../room/actions/other_run.js";
+import { followTiming } from "../../../room/actions/timing.js";
 import { setOpened } from "../../../room/actions/layout.js";
 
 const TABS = ["compare", "state", "why", "safety", "metrics"];
@@ -44,9 +45,7 @@ function nameAnswer(vm) {
   if (!answer || !whySubject || playing || isDiagnosing) return null;
   const { position, server, index, now, client } = whySubject;
   const moment = answer.moments.findIndex((each) => isShown(each, vm));
-  const change = vm.otherRun?.isShown
-    ? [`${vm.otherRun.change.with_raft ? "+" : "-"}${vm.otherRun.change.action}`]
-    : [];
+  const change = vm.otherRun?.isShown ? [`+${vm.otherRun.change.action}`] : [];
   return [position, server ?? "-", index, now, why?.answers?.indexOf(answer), moment, client, ...change].join(" ");
 }
 
@@ -55,14 +54,37 @@ function nameAnswer(vm) {
  * @returns {import("../../../state/answers.js").FollowedAnswer|null}
  */
 function parseAnswer(name) {
-  const found = /^(\d+) (S\d|-) (\d+) (\d+) (\d+) (-?\d+) (\S*)(?: ([+-])(\d+))?$/.exec(name ?? "");
+  const found = /^(\d+) (S\d|-) (\d+) (\d+) (\d+) (-?\d+) (\S*)(?: \+(\d+))?$/.exec(name ?? "");
   if (!found) return null;
   const [position, , index, now, answer, moment] = found.slice(1).map(Number);
   return {
     subject: { position, server: found[2] === "-" ? null : found[2], index, now, is_stall: false, client: found[7] },
     answer,
     moment,
-    change: found[8] ? { action: Number(found[9]), with_raft: found[8] === "+" } : null,
+    change: found[8] ? { action: Number(found[8]), with_raft: true } : null,
+  };
+}
+
+/**
+ * Name the action that is being moved, and its moment. "-" stands for no subject, and for the run without the action.
+ * @param {ViewModel} vm
+ */
+function nameTiming({ timing }) {
+  if (!timing?.move) return null;
+  const { asked: { branch, action, subject, now }, move, isPredicting } = timing;
+  const row = isPredicting ? "hidden" : move.with_raft ? "raft" : "own";
+  return [branch, action, subject ?? "-", now, move.time_us ?? "-", row].join(" ");
+}
+
+/** @param {string|null} [name] */
+function parseTiming(name) {
+  const found = /^(\S+) (\d+) (\d+|-) (\d+) (\d+|-) (\w+)$/.exec(name ?? "");
+  if (!found) return null;
+  const [action, subject, now, time_us] = found.slice(2, 6).map((each) => each === "-" ? null : Number(each));
+  return {
+    asked: { branch: found[1], action: action ?? 0, subject, now: now ?? 0 },
+    move: { time_us, with_raft: found[6] === "raft" },
+    isPredicting: found[6] === "hidden",
   };
 }
 
@@ -84,6 +106,7 @@ export function currentView({ uiState, rewound }, vm) {
     acted: [...uiState.acted],
     rewound: rewound?.branch === branch ? rewound.position : null,
     why: nameAnswer(vm),
+    timing: nameTiming(vm),
   };
 }
 
@@ -143,5 +166,6 @@ export function applyView(lab, send, looked) {
   // This comes last, because selecting an event or a tab opens the inspector.
   if (looked.opened) setOpened(lab, looked.opened);
   followOtherRun(lab);
+  followTiming(lab, parseTiming(looked.timing));
   lab.changed();
 }

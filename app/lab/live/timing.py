@@ -1,0 +1,137 @@
+"""*Earlier or later?* in a room: the bands of an action, the run of one moment, and that run as a branch."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Final
+
+import orjson
+
+from app.common.errors import RequestError
+from app.common.languages import Words
+from app.common.texts import Errors
+from app.common.wire.browser import MoveAction, PreviewMove, SweepAction
+from app.common.wire.server import Timing, TimingBand, TimingEvent, TimingRow, TimingSubject
+from app.lab.live import branching
+from app.lab.live.alternatives import copy_to_branch, end_keyframe
+from app.lab.live.answers import run_of
+from app.lab.live.room import SLICE_S, Room
+from app.lab.live.shared_work import SharedWork, WorkCache
+from app.learning.explain.causes import may_move_action
+from raft_core.causes.run import Run
+from raft_core.causes.work import Work
+from raft_core.phrase import Phrase
+from raft_core.sim.timeline import Branch, Recorded
+from raft_core.timing.moved_run import MovedRun
+from raft_core.timing.row import Band, BandRow
+from raft_core.timing.subjects import SweepSubject, choose_subject, list_subjects
+from raft_core.timing.sweep import Sweep, find_gesture
+from raft_core.timing.texts import Sweeps
+
+BUDGET_S: Final = 0.1
+"""The time for which one request fills a sweep. The viewer's other frames wait that long."""
+KEPT_RUNS: Final = 4
+"""The number of moved runs that a sweep keeps, because a whole class asks for the one that its presenter shows."""
+
+
+@dataclass(slots=True, frozen=True)
+class OpenSweep:
+    """A sweep with the subjects to choose from, the work that fills it, and its latest `runs`."""
+
+    sweep: Sweep
+    subjects: list[SweepSubject]
+    filling: SharedWork[None]
+    runs: WorkCache
+
+
+async def timing_frame(room: Room, branch: Branch, frame: SweepAction, words: Words) -> Timing:
+    """Fill a sweep a little further, and return its bands."""
+    opened = await _open(room, branch, frame)
+    await opened.filling.advance(BUDGET_S)
+    sweep = opened.sweep
+    return Timing(
+        request=frame.request,
+        is_complete=opened.filling.is_complete,
+        directive=sweep.gesture[-1].directive,
+        time_us=sweep.gesture[0].time_us,
+        subject=sweep.subject.position,
+        subjects=[TimingSubject(position=each.position, name=words(each.name)) for each in opened.subjects],
+        rows=[_describe_row(row, words) for row in sweep.rows],
+        events=[TimingEvent(time_us=time_us, says=words(says)) for time_us, says in sweep.rows[0].events],
+    )
+
+
+async def moved_run_frame(room: Room, branch: Branch, frame: PreviewMove, words: Words) -> str:
+    """Return the encoded `other_run` frame for one moment. The room does not change."""
+    sweep, moved = await _play(room, branch, frame)
+    says, end = words(sweep.judge(moved).says), end_keyframe(moved.run)
+    return orjson.dumps({"type": "other_run", "request": frame.request, "says": says, "end": end}).decode()
+
+
+async def keep_moved_run(room: Room, branch: Branch, frame: MoveAction) -> Phrase:
+    """Make the run of one moment a branch, activate it, and say how it ends. The caller must hold the write lock."""
+    if room.guide is not None:
+        # A lesson judges each new branch as the learner's own work.
+        raise RequestError("not_here", Errors.no_moved_run_in_lesson(), where="type")
+    sweep, moved = await _play(room, branch, frame)
+    if frame.time_us == sweep.gesture[0].time_us and not frame.with_raft:
+        branching.activate(room, branch)
+    else:
+        key = branch.id, frame.action, frame.now, frame.time_us, frame.with_raft
+        await copy_to_branch(room, branch, key, moved.run, moved.fork_position)
+    return sweep.judge(moved).says
+
+
+async def _open(room: Room, branch: Branch, frame: SweepAction | PreviewMove | MoveAction) -> OpenSweep:
+    """Return the sweep that a frame names. Raises RequestError if it has no action, or would answer a question."""
+    run = run_of(room, branch)
+    try:
+        gesture = find_gesture(run, frame.action)
+    except ValueError:
+        raise RequestError("unknown_action", Sweeps.not_movable(), where="action") from None
+    if room.guide is not None and not may_move_action(room.guide.progress(branch), gesture[-1].directive):
+        raise RequestError("question_open", Errors.answer_before_other_run())
+    key = branch.id, frame.action, frame.subject, frame.now
+    return await room.sweeps.get(key, _prepare(run, gesture, frame.subject)).finish()
+
+
+def _prepare(run: Run, gesture: list[Recorded], subject: int | None) -> Work[OpenSweep]:
+    subjects = yield from list_subjects(run, gesture[-1].position)
+    sweep = Sweep(run, gesture, choose_subject(run, subjects, subject))
+    filling = sweep.fill()
+    # A row knows its range, and can play any moment, once it has an outcome.
+    for _ in filling:
+        if all(row.outcomes for row in sweep.rows):
+            break
+        yield
+    return OpenSweep(sweep, subjects, SharedWork(filling, SLICE_S), WorkCache(KEPT_RUNS, SLICE_S))
+
+
+async def _play(room: Room, branch: Branch, frame: PreviewMove | MoveAction) -> tuple[Sweep, MovedRun]:
+    opened = await _open(room, branch, frame)
+    sweep = opened.sweep
+    row = sweep.rows[-1 if frame.with_raft else 0]
+    if not row.outcomes:
+        raise RequestError("sweep_limit", Errors.too_much_to_repeat(), where="action")
+    time_us = frame.time_us if frame.time_us is None else row.clamp(frame.time_us)
+    return sweep, await opened.runs.get((row, time_us), sweep.play(row, time_us)).finish()
+
+
+def _describe_row(row: BandRow, words: Words) -> TimingRow:
+    bands = [_describe_band(row, band, words) for band in row.bands]
+    return TimingRow(
+        with_raft=row.is_raft, is_sample=row.is_sample, tried=len(row.outcomes), moments=row.moments, bands=bands
+    )
+
+
+def _describe_band(row: BandRow, band: Band, words: Words) -> TimingBand:
+    outcome = band.outcome
+    tried = (each for each in row.outcomes if band.start_us <= each <= band.end_us and row.outcomes[each] == outcome)
+    return TimingBand(
+        start_us=band.start_us,
+        end_us=band.end_us,
+        middle_us=min(tried, key=lambda each: abs(2 * each - band.start_us - band.end_us)),
+        says=words(outcome.says),
+        kind="harm" if outcome.harm else "success" if outcome.is_success else "other",
+        border=words(band.border) if band.border else None,
+    )

@@ -124,6 +124,11 @@ export class Messages {
   #entered = false;
   /** Whether messages are positioned by script during playback, which requires an update on every frame. */
   needsEveryFrame = false;
+  /**
+   * The places at which the messages are drawn, or null while the browser animates them.
+   * @type {Placed[]|null}
+   */
+  placed = [];
 
   /**
    * @param {SVGGElement} dots
@@ -264,7 +269,9 @@ export class Messages {
     const isBatched = (/** @type {Placed} */ one) =>
       !rests && placed.length > MAX_SPRITES && !texts.get(one)?.length && !isSelected(one.message, vm);
     const single = spread(placed.filter((one) => !isBatched(one)), (one) => texts.get(one) ?? [], ring, labels, rests);
-    this.#drawBatch(placed.filter(isBatched), ring);
+    const batched = placed.filter(isBatched);
+    this.placed = [...single, ...batched];
+    this.#drawBatch(batched, ring);
     this.#keepOnly(single, ring, vm);
     for (const one of this.#parked.splice(0)) one.remove();
     for (const { message, text, way, part, aside } of single) {
@@ -275,6 +282,7 @@ export class Messages {
   /** Remove all messages, while the stage is hidden or shows a flow. */
   clear() {
     this.needsEveryFrame = false;
+    this.placed = [];
     for (const one of [...this.#sprites.values(), ...this.#parked.splice(0)]) one.remove();
     this.#sprites.clear();
     this.#drawBatch([]);
@@ -287,6 +295,7 @@ export class Messages {
    * @param {ViewModel} vm
    */
   #animate(passages, ring, vm) {
+    this.placed = null;
     this.#drawBatch([]);
     this.#keepOnly(passages, ring, vm);
     for (const { message, until_us } of passages) {

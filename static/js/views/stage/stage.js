@@ -332,7 +332,7 @@ class Stage {
     this.#flow.update(vm, ring, flow);
     const areMoving = vm.playing && state.settings.network === "auto";
     this.#drawing.classList.toggle("moving", areMoving);
-    this.#trail.record(vm, ring, areMoving && !flow);
+    this.#trail.record(vm, ring, this.#messages.placed, areMoving);
   }
 
   /**

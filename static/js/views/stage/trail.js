@@ -3,6 +3,7 @@
 /** @import { ViewModel } from "../../types/view.js" */
 /** @import { Point } from "./geometry.js" */
 /** @import { Ring } from "./layout.js" */
+/** @import { Placed } from "./motion.js" */
 
 import { countUpTo } from "../fold.js";
 import { distance } from "./geometry.js";
@@ -22,26 +23,42 @@ const MS_PER_PX = 25;
  * @typedef {{id: string, time_us: number}} Sighting a message, and the simulated time at which it was at the pointer
  */
 
+/**
+ * A drawing of the stage. `placed` has its messages, or is null if the browser animates them until the next drawing.
+ * @typedef {{vm: ViewModel, ring: Ring, placed: Placed[]|null, at_ms: number, areMoving: boolean}} Drawing
+ */
+
+/**
+ * Return the messages of a drawing at a page clock time, and the simulated time that was on screen then.
+ * @param {Drawing} drawing
+ * @param {number} seen_ms
+ */
+function shownAt({ vm, ring, placed, at_ms }, seen_ms) {
+  if (placed) return { placed, time_us: vm.time_us };
+  const time_us = vm.time_us + (seen_ms - at_ms) * 1000 * (vm.rate ?? 0);
+  const step = vm.steps[countUpTo(vm.steps, time_us, (one) => one.time_us) - 1];
+  const state = step && vm.stateAt?.(step.position);
+  return { placed: state ? placeMessages(state, ring, time_us) : [], time_us };
+}
+
 export class Trail {
   /**
-   * The clock at each recent drawing, oldest first.
-   * @type {{at_ms: number, time_us: number, rate: number, areMoving: boolean}[]}
+   * The recent drawings, oldest first.
+   * @type {Drawing[]}
    */
-  #readings = [];
-  /** @type {{vm: ViewModel, ring: Ring}|null} */
-  #shown = null;
+  #drawings = [];
 
   /**
    * Record a drawing of the stage.
    * @param {ViewModel} vm
    * @param {Ring} ring
-   * @param {boolean} areMoving whether single messages are moving on screen
+   * @param {Placed[]|null} placed
+   * @param {boolean} areMoving whether messages move by themselves
    */
-  record(vm, ring, areMoving) {
-    const { at_ms = 0, time_us, rate = 0 } = vm;
-    this.#shown = { vm, ring };
-    this.#readings.push({ at_ms, time_us, rate, areMoving });
-    while (this.#readings[1]?.at_ms < at_ms - 2 * MAX_LAG_MS) this.#readings.shift();
+  record(vm, ring, placed, areMoving) {
+    const { at_ms = 0 } = vm;
+    this.#drawings.push({ vm, ring, placed, at_ms, areMoving });
+    while (this.#drawings[1]?.at_ms < at_ms - 2 * MAX_LAG_MS) this.#drawings.shift();
   }
 
   /**
@@ -52,18 +69,13 @@ export class Trail {
    * @returns {Sighting|null}
    */
   find(at, now_ms) {
-    if (!this.#shown) return null;
-    const { vm, ring } = this.#shown;
     let [best, lowest] = [/** @type {Sighting|null} */ (null), Infinity];
-    for (let lag_ms = 0; lag_ms <= MAX_LAG_MS; lag_ms += SAMPLE_MS) {
-      const time_us = this.#timeAt(now_ms - lag_ms);
-      if (time_us === null) continue;
-      const step = vm.steps[countUpTo(vm.steps, time_us, (one) => one.time_us) - 1];
-      const state = step && vm.stateAt?.(step.position);
-      for (const { message, way, part, aside } of state ? placeMessages(state, ring, time_us, vm.calm) : []) {
+    for (const [drawing, seen_ms] of this.#moments(now_ms)) {
+      const { placed, time_us } = shownAt(drawing, seen_ms);
+      for (const { message, way, part, aside } of placed) {
         const miss = distance(at, flightPoint(way, part, aside));
-        if (miss > REACH_PX || isRoutine(message)) continue;
-        const cost = miss + Math.abs(lag_ms - USUAL_LAG_MS) / MS_PER_PX;
+        if (miss > REACH_PX || message.id < 0 || isRoutine(message)) continue;
+        const cost = miss + Math.abs(now_ms - seen_ms - USUAL_LAG_MS) / MS_PER_PX;
         if (cost < lowest) [best, lowest] = [{ id: String(message.id), time_us }, cost];
       }
     }
@@ -71,12 +83,17 @@ export class Trail {
   }
 
   /**
-   * Return the simulated time that was on screen at a page clock time, or null if no messages were moving then.
-   * @param {number} at_ms
+   * Yield the page clock times at which a press may have been aimed, each with the drawing that was on screen.
+   * @param {number} now_ms
+   * @returns {Generator<[Drawing, number]>}
    */
-  #timeAt(at_ms) {
-    const reading = this.#readings[countUpTo(this.#readings, at_ms, (one) => one.at_ms) - 1];
-    // Between drawings, the browser's animations run on at the rate of the last one.
-    return reading?.areMoving ? reading.time_us + (at_ms - reading.at_ms) * 1000 * reading.rate : null;
+  *#moments(now_ms) {
+    for (const [i, drawing] of this.#drawings.entries()) {
+      const next = this.#drawings[i + 1];
+      // A message that rests gets the press itself, unless playback has carried it away since.
+      if (!drawing.areMoving && !next?.areMoving) continue;
+      const [from_ms, to_ms] = [Math.max(drawing.at_ms, now_ms - MAX_LAG_MS), Math.min(next?.at_ms ?? now_ms, now_ms)];
+      for (let seen_ms = from_ms; seen_ms <= to_ms; seen_ms += SAMPLE_MS) yield [drawing, seen_ms];
+    }
   }
 }

@@ -7,10 +7,13 @@ import sys
 import threading
 from concurrent.futures import process as process_pools
 from multiprocessing import reduction
+from random import Random
 from tempfile import TemporaryFile
+from unittest.mock import patch
 
 from app.cli import main
 from app.common import workers
+from app.lab.live import opening
 from app.teaching.grading import work
 from tests import idle_connections
 
@@ -135,8 +138,17 @@ def _run(arguments, variables, stdout, stderr):
         process_pools._python_exit()
 
 
+def _repeat_sandbox():
+    """Give every sandbox of a server the same seed, so that a test sees the same run each time."""
+    with patch.object(opening.secrets, "randbelow", Random(0).randrange):  # noqa: S311 - not a secret
+        scenario = opening.sandbox_scenario()
+    opening.sandbox_scenario = lambda: scenario
+
+
 def _main(arguments):
     use_normal_priority()
+    if arguments[:1] == ["serve"]:
+        _repeat_sandbox()
     idle_connections.keep_open()
     sys.exit(main(arguments))
 

@@ -50,6 +50,8 @@ tests/app has the tests of these limits.
 """
 HERE = Path(__file__).parent
 NO_PAINTING = HERE / "no_painting.js"
+LAZY_CHAPTERS = HERE / "lazy_chapters.js"
+SEEDED_RANDOM = HERE / "seeded_random.js"
 LATE_SNAPSHOTS = (HERE / "late_snapshots.js").read_text(encoding="utf-8").rstrip(";\n")
 
 
@@ -293,11 +295,11 @@ class Profile:
     def __init__(self, browser: Browser, site: str, options: dict[str, Any], config: pytest.Config) -> None:
         self.context = browser.new_context(accept_downloads=True, **options)
         self.context.set_default_timeout(TIMEOUT_MS)
-        self.context.add_init_script(path=HERE / "lazy_chapters.js")
+        self.context.add_init_script(path=LAZY_CHAPTERS)
         if not config.option.save_frames:
             self.context.add_init_script(path=NO_PAINTING)
-        if config.option.late_frames:
-            self.context.add_init_script(path=HERE / "late_frames.js")
+        # Late frames are meant to differ from run to run.
+        self.context.add_init_script(path=HERE / "late_frames.js" if config.option.late_frames else SEEDED_RANDOM)
         self._resident = self.context.new_page()
         self._resident.goto(site)
         self._line = self.context.new_cdp_session(self._resident)

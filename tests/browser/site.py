@@ -8,7 +8,7 @@ from app.cli import main
 from app.common.site import read_manifest
 from app.lab.routes import script_recordings
 from app.site.build import pages, runtime
-from tests.browser.conftest import NO_PAINTING
+from tests.browser.conftest import LAZY_CHAPTERS, NO_PAINTING, SEEDED_RANDOM
 from tools.bench.static_host import static_host
 from tools.environment import ROOT, is_offline, locked
 
@@ -45,7 +45,8 @@ def open_context(browser, watch, **options):
     """Return a new browser profile. The usual ones are reused, which would keep a shared worker alive."""
     context = browser.new_context(**{"viewport": {"width": 1440, "height": 900}, "reduced_motion": "reduce", **options})
     context.set_default_timeout(START_MS)
-    context.add_init_script(path=NO_PAINTING)
+    for script in (NO_PAINTING, LAZY_CHAPTERS, SEEDED_RANDOM):
+        context.add_init_script(path=script)
     context.on("page", watch.look_at)
     return context
 

@@ -8,13 +8,25 @@
   /** The errors that say that an input was wrong or came at the wrong time, and not that the site lacks something. */
   const OF_THE_USER = ["bad_directive", "bad_script", "question_open", "searching", "too_small", "nothing_due"];
 
+  const TIMEOUT_MS = 120_000;
+
   const pending = new Set();
   const { postMessage } = MessagePort.prototype;
   MessagePort.prototype.postMessage = function (message, ...others) {
     if (message?.type === "start") this.addEventListener("message", receive);
-    if (message?.type === "request") pending.add(message.id);
-    return postMessage.call(this, message, ...others);
+    if (message?.type === "request" || message?.type === "connect") pending.add(message.id);
+    const frame = message?.type === "send" ? JSON.parse(message.text) : {};
+    // The reply to a seek is a keyframe, which has no number.
+    if (frame.request && frame.type !== "seek") pending.add(`${message.id} ${frame.request}`);
+    postMessage.call(this, message, ...others);
+    // A pause that follows at once stops the room at the same event on every machine.
+    if (frame.type === "play" || frame.type === "act") postMessage.call(this, { ...message, text: '{"type":"pause"}' });
   };
+
+  // A page that is being left has nothing more to offer.
+  navigation.addEventListener("navigate", ({ destination: { sameDocument, url } }) => {
+    if (!sameDocument && /(\.html|\/)$/.test(new URL(url).pathname)) pending.add(url);
+  });
 
   const fetchFile = fetch;
   window.fetch = (...request) => {
@@ -25,6 +37,7 @@
 
   function receive({ data: { id, type, status, body, text } }) {
     pending.delete(id);
+    if (type === "text") pending.delete(`${id} ${JSON.parse(text).request}`);
     const failure = type === "response" && status >= 400
       ? new TextDecoder().decode(body)
       : type === "text" && JSON.parse(text).type === "error" && text;
@@ -69,12 +82,19 @@
   const nextFrame = () => new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
 
   window.siteControls = {
-    /** Wait for the responses, pause the run, and return the kinds on offer with the addresses of the links. */
+    /** Wait until the page is at rest, and return the kinds on offer with the addresses of the links. */
     async list() {
-      do await nextFrame(); while (pending.size > 0);
-      document.querySelector('#time .play:has([href="#i-pause"])')?.click();
-      await nextFrame();
-      return Object.fromEntries(controls().map((node) => [kindOf(node), isLink(node) ? node.href : null]));
+      for (let [before, deadline] = [null, performance.now() + TIMEOUT_MS]; performance.now() < deadline;) {
+        await nextFrame();
+        const isLoaded = pending.size === 0 && !document.querySelector("body.lab .loading")?.checkVisibility();
+        const pause = isLoaded && document.querySelector('#time .play:has([href="#i-pause"])');
+        if (pause) pause.click();
+        const kinds = isLoaded && !pause &&
+          Object.fromEntries(controls().map((node) => [kindOf(node), isLink(node) ? node.href : null]));
+        if (kinds && String(Object.keys(kinds)) === before) return kinds;
+        before = kinds ? String(Object.keys(kinds)) : null;
+      }
+      throw new Error(`the page does not come to rest, and waits for ${[...pending]}`);
     },
 
     /** Use the first control of a kind, and return whether there is one. */

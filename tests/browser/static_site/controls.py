@@ -8,8 +8,6 @@ from pathlib import Path
 
 from playwright.sync_api import Error
 
-from tests.browser.lab import Lab
-
 SCRIPT = Path(__file__).with_suffix(".js")
 MAX_REPEATED = 3
 """The longest way that is worth opening its page again. It leads through a server, *More* and a prompt."""
@@ -74,8 +72,6 @@ class Visitor:
         while True:
             try:
                 self.page.wait_for_load_state()
-                if name == "list" and self.page.locator("body.lab .loading:visible").count():
-                    Lab(self.page).ready()
                 return self.page.evaluate(f"(argument) => siteControls.{name}(argument)", argument)
             except Error as error:
                 # The last control has opened another page.

@@ -108,10 +108,8 @@ class Lab:
         return self.stage.get_by_role("button", name=re.compile(rf"^{name}\b[^,]*, [a-z-]+, term "))
 
     def right_click(self, name: str) -> None:
-        """Right-click the centre of a server, whichever element is on top there."""
-        box = self.server(name).bounding_box()
-        assert box is not None
-        self.page.mouse.click(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2, button="right")
+        """Right-click a server. Playwright aims again if it has moved meanwhile, as it does when the logs grow."""
+        self.server(name).click(button="right")
 
     def leaders(self, above: int = 0) -> Locator:
         """Locate the servers that are leaders in a term greater than `above`."""
@@ -154,6 +152,27 @@ class Lab:
     def expect_past(self) -> None:
         """Wait until the playhead is before the live edge."""
         expect(self.live).to_have_attribute("aria-pressed", "false")
+
+    def rewind(self) -> None:
+        """Go to the start of the run, and wait until the page is at rest."""
+        self.settle(self.time)
+        self.page.keyboard.press("Home")
+        self.time.locator('.lanes[aria-valuenow="0.000"]').wait_for()
+        self.settle(self.page.locator("body"))
+
+    def command(self, line: str) -> None:
+        """Run a line of script through the command palette."""
+        self.page.keyboard.press("Control+k")
+        self.page.get_by_role("combobox", name="Command palette").fill(line)
+        self.page.keyboard.press("Enter")
+
+    def run_for(self, seconds: float) -> None:
+        """Advance a paused run by exactly this much simulated time. Playing would overshoot on a slow machine."""
+        self.next_frame()
+        axis = self._axis.element_handle()
+        until = float(axis.get_attribute("aria-valuemax") or 0) + seconds - 0.001
+        self.command(f"run {seconds * 1000:.0f}ms")
+        self.page.wait_for_function("([axis, until]) => axis.ariaValueNow >= until", arg=[axis, until], polling=POLL_MS)
 
     def faster(self) -> None:
         """Set the speed to 5x."""

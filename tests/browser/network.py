@@ -16,6 +16,7 @@ class Network:
     def __init__(self, page: Page, url: str = "**/ws/rooms/**") -> None:
         self.held: list[str | bytes] | None = None
         self.seen: list[str | bytes] = []
+        self._last_text: str | None = None
         page.route_web_socket(url, self._connect)
 
     def _connect(self, socket: WebSocketRoute) -> None:
@@ -26,11 +27,17 @@ class Network:
         self.seen.append(frame)
         if self.held is None:
             self.socket.send(frame)
+            if self._last_text and self._last_text in str(frame):
+                self.hold()
         else:
             self.held.append(frame)
 
     def hold(self) -> None:
-        self.held = []
+        self.held, self._last_text = [], None
+
+    def hold_after(self, text: str) -> None:
+        """Hold back the frames that follow the next one with this text."""
+        self._last_text = text
 
     def wait_for(self, page: Page, text: str, start: int = 0, frames: list[str | bytes] | None = None) -> str:
         """Return the first of `frames` from `start` on that contains `text`. The default is the held frames."""

@@ -11,10 +11,11 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import NewContext, Server
 from tests.browser.lab import Lab
+from tests.browser.page_clock import PageClock
 from tests.browser.stage import Stage, centre
 
 LED = "cluster S1 S2 S3 S4 S5 timers=manual latency=100ms\ntimeout S1\nsettle\n"
-SLOW = "cluster S1 S2 S3 timers=manual latency=20s\ntimeout S1\nrun 6s\n"
+SLOW = "cluster S1 S2 S3 timers=manual latency=600s\ntimeout S1\nrun 180s\n"
 
 
 def expect_role(lab: Lab, name: str, words: str) -> None:
@@ -140,8 +141,9 @@ def test_an_open_message_holds_the_run_until_its_card_closes(new_context: NewCon
     lab.play.click()
     lab.expect_time_to_pass(0.3)
     # A press beside the message counts too.
-    x, y = centre(stage.message("RequestVote, S1 to S2"))
-    stage.press((x + 14, y))
+    with PageClock(lab.page):
+        x, y = centre(stage.message("RequestVote, S1 to S2"))
+        stage.press((x + 14, y))
     expect(stage.card).to_contain_text("lastLogIndex 0")
     expect(lab.play).to_be_visible()
     stage.choose("Drop")

@@ -55,10 +55,7 @@ def random_script(size, random):
 def play(lab, random, frames, name):
     """Play a run from its start and check its frames. Now and then, open or close a panel."""
     page, time = lab.page, lab.time.locator(".lanes")
-    lab.settle(lab.time)
-    page.keyboard.press("Home")
-    lab.time.locator('.lanes[aria-valuenow="0.000"]').wait_for()
-    lab.settle(page.locator("body"))
+    lab.rewind()
     clock = PageClock(page)
     lab.time.locator(".play").dispatch_event("click")
     for _ in range(FRAMES):

@@ -1,6 +1,7 @@
 """A click on a message opens it, unless it is a passing heartbeat. An open menu stops the run."""
 
 import re
+from random import Random
 
 import pytest
 from playwright.sync_api import expect
@@ -57,60 +58,20 @@ ENTRY_BEHIND_HEARTBEAT = """
 cluster S1 S2 S3 timers=manual latency=400ms
 timeout S1; settle; heartbeat S1; run 200ms; client c1 put x 1; run 50ms
 """
-BUSY = "cluster S1 S2 S3 S4 S5 seed=2 timing=classroom\nrun until leader != none; run 2s"
-LATE_CLICK = """async (lag_ms) => {
-  const frame = () => new Promise(requestAnimationFrame);
-  const centre = (node) => {
-    const { x, y, width, height } = node.getBoundingClientRect();
-    return { clientX: x + width / 2, clientY: y + height / 2 };
-  };
-  const isInTheOpen = ({ clientX, clientY }) => clientX > 0 &&
-    !document.elementsFromPoint(clientX, clientY).some((one) => one.closest("[data-server]"));
-  const distance = (a, b) => Math.hypot(a.clientX - b.clientX, a.clientY - b.clientY);
-  const messages = () => [...document.querySelectorAll("#stage [data-message] > .hit")];
-  const serverPlaces = () => JSON.stringify([
-    document.getElementById("stage").getBoundingClientRect(),
-    [...document.querySelectorAll("#stage .node")].map((node) => [node.getScreenCTM().e, node.getScreenCTM().f]),
-  ]);
-  for (let written_ms = -Infinity;;) {
-    await frame();
-    // Look only after the lab has drawn this frame, as a person does.
-    await new Promise((done) => setTimeout(done));
-    const seen_ms = document.timeline.currentTime;
-    const [flying, layout] = [messages(), serverPlaces()];
-    const places = flying.map(centre);
-    const isAlone = (at) => places.every((one) => one === at || distance(one, at) > 30);
-    const choices = flying.filter((one, i) =>
-      !one.closest("[data-routine]") && isInTheOpen(places[i]) && isAlone(places[i])
-    );
-    const hit = choices[Math.floor(seen_ms) % choices.length];
-    // Heartbeats take no clicks, so an idle cluster needs another write.
-    if (!flying.some((one) => !one.closest("[data-routine]")) && seen_ms > written_ms + 2000) {
-      document.querySelector("#client .write").click();
-      written_ms = seen_ms;
-    }
-    if (!hit) continue;
-    const [id, at] = [hit.parentElement.dataset.message, centre(hit)];
-    let isAmbiguous = false;
-    while (performance.now() < seen_ms + lag_ms * 2 / 3) {
-      await frame();
-      await new Promise((done) => setTimeout(done));
-      // With reduced motion, the next message can jump to the very same place, and be meant just as well.
-      isAmbiguous ||= messages().some((one) => one !== hit && distance(centre(one), at) < 6);
-    }
-    await new Promise((done) => setTimeout(done, seen_ms + lag_ms - performance.now()));
-    // The servers move when the growing logs need a wider column. A person would aim again then.
-    if (isAmbiguous || serverPlaces() !== layout || performance.now() > seen_ms + 2 * lag_ms) continue;
-    const target = document.elementFromPoint(at.clientX, at.clientY);
-    for (const type of ["pointerdown", "pointerup", "click"]) {
-      const event = new PointerEvent(type, { ...at, bubbles: true, isPrimary: true, pointerType: "mouse" });
-      // Like a real click, it has the time of the press, however late a busy machine delivers it.
-      target.dispatchEvent(Object.defineProperty(event, "timeStamp", { value: seen_ms + lag_ms }));
-    }
-    return id;
-  }
+BUSY = "cluster S1 S2 S3 S4 S5 seed=2 timing=classroom\ntimeout S1; run 1s\n" + "client c1 put x 1; run 2s\n" * 24
+FREE_MESSAGES = """() => {
+  const messages = [...document.querySelectorAll("#stage [data-message]")].map((node) => {
+    const { x, y, width, height } = node.children[0].getBoundingClientRect();
+    return { node, at: [x + width / 2, y + height / 2] };
+  });
+  const isInTheOpen = ({ at }) =>
+    at[0] > 0 && !document.elementsFromPoint(...at).some((one) => one.closest("[data-server]"));
+  const isAlone = ({ at }) =>
+    messages.every((other) => other.at === at || Math.hypot(other.at[0] - at[0], other.at[1] - at[1]) > 30);
+  return messages.filter((one) => !one.node.matches("[data-routine]") && isInTheOpen(one) && isAlone(one))
+    .map(({ node, at }) => [node.dataset.message, at]);
 }"""
-"""Clicks the place at which a message was some time ago, and returns that message's ID."""
+"""The ID and the place of each message that is no heartbeat, and is away from the servers and the other messages."""
 HEARTBEAT_ON_LINK = """(link) => {
   const ends = link.split("-");
   for (const { dataset, children } of document.querySelectorAll("#stage [data-message]")) {
@@ -136,23 +97,24 @@ def test_an_entry_can_be_dropped_while_an_older_heartbeat_is_on_its_link(page, s
     expect(to_s2).to_have_accessible_name(re.compile("heartbeat$"))
 
 
-def test_clicks_that_come_300_ms_late_open_their_message_and_cut_no_link(page, server):
+def test_clicks_that_come_300_ms_late_open_their_message_and_cut_no_link(page, server, pytestconfig):
+    random = Random(pytestconfig.option.walk_seed or 0)  # noqa: S311 - not a secret
     lab = Lab(page).enter(server.url, BUSY)
     stage = Stage(lab)
+    lab.rewind()
+    clock = PageClock(page)
     lab.play.click()
-    opened = 0
     for _ in range(20):
-        expect(lab.pause).to_be_visible()
-        # The run resumes a moment in the past, where a write would start a branch without the messages on screen.
-        expect(lab.live).to_have_attribute("aria-pressed", "true")
-        aimed_at = page.evaluate(LATE_CLICK, 300)
+        clock.advance(random.randrange(40, 400))
+        aimed_at, place = random.choice(clock.advance_until(lambda: page.evaluate(FREE_MESSAGES), 120))
+        # A slow machine draws few frames meanwhile.
+        clock.advance(300, frame_ms=random.choice([20, 60, 150, 300]))
+        stage.press(tuple(place))
+        clock.advance()
         expect(stage.card).to_be_visible()
-        # The card opens at once, while the stage still marks the previous message.
-        lab.next_frame()
-        opened += lab.stage.locator(".msg.selected").get_attribute("data-message") == aimed_at
+        expect(lab.stage.locator(".msg.selected")).to_have_attribute("data-message", aimed_at)
         page.keyboard.press("Escape")
         expect(stage.card).to_be_hidden()
-    assert opened >= 19
     expect(lab.stage.locator(".link.cut")).to_have_count(0)
 
 
@@ -173,9 +135,7 @@ def test_a_press_on_a_passing_heartbeat_cuts_its_link_and_every_menu_stops_the_r
 
     # On a stopped clock, the heartbeat is still under the pointer when the press arrives.
     clock = PageClock(page)
-    while not (at := page.evaluate(HEARTBEAT_ON_LINK, "S1-S2")):
-        clock.advance(80)
-    stage.press(tuple(at))
+    stage.press(tuple(clock.advance_until(lambda: page.evaluate(HEARTBEAT_ON_LINK, "S1-S2"), 80)))
     while not lab.stage.locator('.link.cut[data-link="S1-S2"]').count():
         assert not stage.card.is_visible()
         clock.advance(80)

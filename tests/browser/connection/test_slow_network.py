@@ -114,9 +114,10 @@ def test_a_change_of_speed_does_not_restart_an_action_that_has_ended(
     page: Page, server: Server, network: Network
 ) -> None:
     lab = Lab(page).open(server.url + "/lab?lesson=raft-in-practice&scenario=both-sides-of-a-cut")
+    # The page must still believe that the action plays when the room has ended it.
+    network.hold_after('"playing":true')
     lab.next_action.click()
     expect(lab.pause).to_be_visible()
-    network.hold()
     network.wait_for(page, '"playing":false')
     count = len(network.held)
     page.keyboard.press("+")

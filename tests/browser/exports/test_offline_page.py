@@ -14,6 +14,7 @@ from app.lab.offline import page_of_trace, reasons
 from raft_core.trace.read import read_trace
 from tests.browser.conftest import NewContext, Server
 from tests.browser.lab import Lab, verify
+from tests.browser.page_clock import PageClock
 
 STORY = """cluster S1 S2 S3 S4 S5 seed=7 timing=classroom
 run until leader != none
@@ -136,9 +137,11 @@ def test_a_session_is_played_from_a_file(story: Path, new_context: NewContext, t
 
     # play
     keys.press("Home")
-    lab.play.click()
-    lab.leader()
-    lab.pause.click()
+    lab.expect_event(0)
+    with PageClock(alone.page) as clock:
+        lab.play.click()
+        clock.advance_until(lab.leaders().count, 400)
+        lab.pause.click()
 
     ground = alone.page.evaluate("getComputedStyle(document.body).backgroundColor")
     assert ground == {"light": "rgb(244, 245, 242)", "dark": "rgb(13, 18, 24)"}[theme]
@@ -243,8 +246,9 @@ def test_stepping_past_the_end_shows_a_notice(story: Path, alone: OfflinePage) -
     keys.press("ArrowRight")
     expect(lab.notices.get_by_text("The trace ends here.")).to_be_visible()
     lab.expect_event(position)
+    clock = PageClock(alone.page)
     lab.play.click()
-    expect(lab.pause).to_be_visible()
+    clock.advance_until(lab.pause.is_visible)
     expect(alone.end).to_have_attribute("aria-pressed", "false")
 
 

@@ -11,6 +11,7 @@ from playwright.sync_api import Locator, expect
 
 from tests.browser.conftest import NewContext, Server
 from tests.browser.legibility import illegible_at_rest
+from tests.browser.page_clock import PageClock
 from tests.browser.states import ELECTION, FIGURE_7, TROUBLE, UNSAFE, Visitor, answered, project, question
 
 SCREENS: Final = [
@@ -212,18 +213,18 @@ def test_a_question_is_asked_in_the_caption(visitor: Visitor) -> None:
 
 
 def test_each_explanation_stays_long_enough_to_be_read(visitor: Visitor) -> None:
-    visitor.enter(UNREST)
+    visitor.enter(f"{UNREST}run 60s")
     visitor.press("Escape")
+    visitor.lab.rewind()
     project(visitor)
     visitor.tab("Alt+2", "Why")
+    clock = PageClock(visitor.page)
     visitor.page.evaluate(HEADLINES)
     visitor.press("Space")
-    visitor.page.wait_for_function("count => window.said.length > count", arg=SENTENCES)
+    clock.advance_until(lambda: visitor.page.evaluate("window.said.length") > SENTENCES, 1000)
     visitor.press("Space")
     # The sentence that is on screen when playback pauses must stay for the full time too.
-    visitor.page.wait_for_function(
-        "([at, ms]) => performance.now() > window.said[at][1] + ms", arg=[SENTENCES, STAYS_MS]
-    )
+    clock.advance(STAYS_MS)
     said = visitor.page.evaluate("window.said")
     shown = [moment for _, moment in said[1:]]
     assert all(later - earlier >= STAYS_MS - SLACK_MS for earlier, later in itertools.pairwise(shown)), said

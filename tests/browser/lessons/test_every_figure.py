@@ -132,6 +132,6 @@ def test_the_check_finds_a_missing_cut_off_or_covered_target_and_a_line_across_t
     assert figure_faults(page, 1) == []
     for fault, plant in reversed(PLANTED.items()):
         # Only a missing target needs the notes to be drawn again, which would repair the other faults.
-        wait = "await new Promise((resolve) => setTimeout(resolve, 50));" * (fault == "lacks its target")
+        wait = "await new Promise((resolve) => setTimeout(resolve));" * (fault == "lacks its target")
         found = page.evaluate(f"async () => {{ {plant}; {wait} return {FAULTS}(); }}")
         assert any(fault in each for each in found), found

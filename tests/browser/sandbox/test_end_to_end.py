@@ -28,11 +28,12 @@ def test_by_mouse(page: Page, server: Server, tmp_path: Path) -> None:
 
     lab.stage.get_by_role("button", name="Heal all").click()
     expect(lab.stage.get_by_role("button", name=re.compile("cut both ways"))).to_have_count(0)
+    # Until the old leader has stepped down, it could take the write and lose it.
+    expect(lab.leaders()).to_have_count(1)
     Stage(lab).write()
     expect(lab.outcome(r"x = 1.*index \d+")).to_be_visible()
     for one in ("S1", "S2", "S3", "S4", "S5"):
         expect(lab.cell(one, "x=1", "applied")).to_be_attached()
-    expect(lab.leaders()).to_have_count(1)
 
     lab.pause.click()
     lab.expect_paused()

@@ -104,10 +104,7 @@ def test_the_names_of_compared_branches_are_not_covered(page: Page, server: Serv
     page.keyboard.press("3")
     page.keyboard.press("c")
     expect(visitor.lab.picker).to_have_text("A")
-    visitor.lab.play.click()
-    visitor.lab.expect_time_to_pass(1.5)
-    visitor.lab.pause.click()
-    visitor.lab.expect_paused()
+    visitor.lab.run_for(1.5)
     visitor.lab.time.get_by_role("button", name="Compare").click()
     stage = visitor.lab.stage
     difference = stage.locator(".firstdiff rect")

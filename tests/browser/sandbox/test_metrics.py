@@ -27,8 +27,7 @@ def test_the_background_load_makes_a_slow_disk_visible(page: Page, server: Serve
     load = lab.inspector.get_by_role("switch", name="Background load")
     load.click()
     expect(load).to_be_checked()
-    if lab.play.is_visible():
-        lab.play.click()
+    lab.play.click()
     expect(latest).to_have_text(["2 ms", "2 ms", "40 ms"])
 
 

@@ -17,25 +17,15 @@ ELECTED = "cluster S1 S2 S3 S4 S5 seed=7 timing=classroom\ntimeout S2\nrun 4s\n"
 
 @pytest.fixture
 def lab(page: Page, server: Server) -> Lab:
-    """Open a lab that has a leader and plays at 5x."""
-    lab = Lab(page).enter(server.url, ELECTED)
-    lab.faster()
-    lab.play.click()
-    lab.leader()
-    return lab
-
-
-def command(lab: Lab, line: str) -> None:
-    """Run one script line through the command palette."""
-    lab.page.keyboard.press("Control+k")
-    lab.page.get_by_role("combobox", name="Command palette").fill(line)
-    lab.page.keyboard.press("Enter")
+    """Open a paused lab that has a leader. Time passes only by `run_for`, so every action has a fixed moment."""
+    return Lab(page).enter(server.url, ELECTED)
 
 
 def write(lab: Lab, key: str, value: str) -> None:
     Stage(lab).open_form().get_by_role("textbox", name="Key").fill(key)
     lab.client.get_by_role("textbox", name="Value").fill(value)
     lab.client.get_by_role("button", name="Send").click()
+    lab.run_for(3)
     expect(lab.outcome(rf"{key} = {value}.*index \d+")).to_be_visible()
 
 
@@ -62,30 +52,27 @@ def test_a_server_joins_as_a_learner_is_promoted_and_removed(lab: Lab) -> None:
     press_on(lab, leader.id, "a")
     expect(lab.page.get_by_text("A voter counts at once.")).to_be_visible()
     lab.page.get_by_role("menuitem", name="Add S6 as a learner").click()
+    lab.run_for(4)
     says(lab, "S6", "learner")
     expect(lab.logs.get_by_role("row", name=re.compile("^S6, "))).to_be_attached()
     says(lab, "S6", r"applied [1-9]")
-    # The leader refuses the promotion until S6's acknowledgement has arrived.
-    lab.expect_time_to_pass(2)
 
     press_on(lab, "S6", "v")
+    lab.run_for(3)
     says(lab, "S6", "follower")
-    # An open menu holds the run, and offers no removal until the promotion is committed.
-    lab.expect_time_to_pass(2)
 
     choose(lab, "S6", "Remove this server…")
     lab.page.get_by_role("menuitem", name="Leave S6 running").click()
+    lab.run_for(3)
     says(lab, "S6", "not a member")
 
 
 def test_a_joint_configuration_needs_both_majorities(lab: Lab) -> None:
     write(lab, "x", "1")
-    lab.pause.click()
-    lab.expect_paused()
     leader = lab.leader()
     others = [name for name in ALL if name != leader.id]
-    command(lab, f"partition {leader.id} {others[0]} | {' '.join(others[1:])}")
-    command(lab, f"reconfigure {leader.id} {others[0]} {others[1]}")
+    lab.command(f"partition {leader.id} {others[0]} | {' '.join(others[1:])}")
+    lab.command(f"reconfigure {leader.id} {others[0]} {others[1]}")
     for leaving in others[2:]:
         says(lab, leaving, "being removed")
     # A quorum needs three of the old five and two of the new three. Only two old servers are reachable.
@@ -95,8 +82,9 @@ def test_a_joint_configuration_needs_both_majorities(lab: Lab) -> None:
 
     lab.stage.get_by_role("button", name="Heal all").click()
     # If the partition has cut off a heartbeat in flight, a follower could time out before the next one.
-    command(lab, f"heartbeat {leader.id}")
-    lab.play.click()
+    lab.command(f"heartbeat {leader.id}")
+    # The removed servers run on, and would depose the leader soon afterwards.
+    lab.run_for(3)
     for gone in others[2:]:
         says(lab, gone, "not a member")
 
@@ -114,12 +102,13 @@ def test_leadership_is_handed_over(lab: Lab) -> None:
     leader = lab.leader()
     successor = another(leader)
     press_on(lab, successor, "t")
+    lab.run_for(3)
     says(lab, successor, "leader")
     says(lab, leader.id, "follower")
 
 
 def test_every_read_mode_returns_the_value(lab: Lab) -> None:
-    command(lab, "set leader_stickiness=on")
+    lab.command("set leader_stickiness=on")
     write(lab, "x", "1")
     Stage(lab).open_form().get_by_role("button", name="Read").click()
     for option, says in (
@@ -130,6 +119,7 @@ def test_every_read_mode_returns_the_value(lab: Lab) -> None:
     ):
         lab.client.get_by_role("combobox", name="How to read").select_option(option)
         lab.client.get_by_role("button", name="Send").click()
+        lab.run_for(2)
         expect(lab.outcome(rf"Read x {says}.* 1\s*$")).to_be_visible()
 
 
@@ -144,9 +134,8 @@ def test_a_disabled_menu_item_shows_its_reason(lab: Lab) -> None:
 
 
 def test_the_state_tab_shows_the_lease(lab: Lab) -> None:
-    command(lab, "set leader_stickiness=on")
-    # The click opens a menu, which holds the run. By then, the leader must have its lease.
-    lab.expect_time_to_pass(2)
+    lab.command("set leader_stickiness=on")
+    lab.run_for(2)
     leader = lab.leader()
     lab.server(leader.id).click()
     lab.page.keyboard.press("Alt+1")

@@ -14,6 +14,7 @@ from websockets.sync.client import connect
 from app.common.wire import PROTOCOL
 from tests.browser.conftest import Server
 from tests.browser.lab import Lab
+from tests.browser.legibility import COMES_TO_REST
 
 SETUP: Final = "cluster S1 S2 S3 S4 S5 seed={seed} timing=classroom\ntimeout S2\nrun 9s\nclient c1 put x 1\nrun 1s\n"
 KEYS: Final = [
@@ -28,6 +29,11 @@ LINES: Final = [
 ]
 ACTIONS: Final = 40
 LOOKS: Final = 5
+PAUSE: Final = """() => {
+  const button = document.querySelector('#time .play:has([href="#i-pause"])');
+  button?.click();
+  return button !== null;
+}"""
 DRAWN: Final = """() => {
   const named = (nodes) => [...nodes].map((node) => node.getAttribute("aria-label"));
   const cells = (row) => named(row.querySelectorAll(".cell[role=gridcell][aria-label]")).map((name) => name.match(/\\d+/g).slice(0, 2).join("@"));
@@ -126,6 +132,12 @@ def act(lab: Lab, rnd: random.Random) -> None:
         lab.next_frame()
 
 
+def pause(lab: Lab) -> None:
+    """Pause a run that may be playing, about to play, or about to stop by itself."""
+    while lab.page.evaluate(PAUSE) or not lab.page.evaluate(COMES_TO_REST):
+        lab.next_frame()
+
+
 def seek(lab: Lab, part: float) -> None:
     box = lab.time.get_by_role("slider", name="Time").bounding_box()
     assert box is not None
@@ -144,8 +156,7 @@ def test_the_page_matches_the_server_after_random_input(page: Page, server: Serv
         act(lab, rnd)
     for _ in range(4):
         page.keyboard.press("Escape")
-    if lab.pause.is_visible():
-        lab.pause.click()
+    pause(lab)
     if page.locator("#stage .stage-svg").is_hidden():
         page.keyboard.press("z")
     page.keyboard.press("End")

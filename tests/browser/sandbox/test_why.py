@@ -9,6 +9,7 @@ from tests.browser.axe import violations
 from tests.browser.lab import Lab
 from tests.browser.lecture_hall import LectureHall
 from tests.browser.legibility import illegible_at_rest
+from tests.browser.page_clock import PageClock
 from tests.browser.reader import read_on
 from tests.catalogue import built_in_lessons
 
@@ -173,9 +174,15 @@ def test_a_violation_is_tried_with_rafts_rule_in_place_and_then_compared(page, s
     end, s3_leads = lab.event(), lab.stage.get_by_role("button", name=re.compile("^S3, leader, term 2"))
 
     why.get_by_role("button", name="Try it with Raft’s rule").press("Enter")
-    why.get_by_role("button", name="Play again").press("Enter")
-    expect(lab.headline).to_contain_text(re.compile(r"With Raft's rule, S\d refused to vote for S3"))
-    why.get_by_role("button", name="Skip to the end").press("Enter")
+    again, skip = (why.get_by_role("button", name=name) for name in ("Play again", "Skip to the end"))
+    again.wait_for()
+    # The refusal and the button are shown only for a part of the replay.
+    with PageClock(page) as clock:
+        again.press("Enter")
+        clock.advance_until(skip.is_visible)
+        refusal = lab.headline.filter(has_text=re.compile(r"With Raft's rule, S\d refused to vote for S3"))
+        clock.advance_until(refusal.is_visible, 200)
+        skip.press("Enter")
     expect(why.get_by_role("status")).to_contain_text("S3 does not win term 2")
     expect(s3_leads).to_have_count(0)
     assert violations(page) == []

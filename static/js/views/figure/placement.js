@@ -120,6 +120,17 @@ const gapBetween = (a, b) =>
   Math.hypot(Math.max(0, a.left - b.right, b.left - a.right), Math.max(0, a.top - b.bottom, b.top - a.bottom));
 
 /**
+ * Return a lower bound of the cost of any note in an area.
+ * @param {Box} area
+ * @param {number} rank
+ * @param {Targets} targets
+ */
+function minCostIn(area, rank, targets) {
+  const gaps = targets.map((boxes) => Math.min(...boxes.map((target) => gapBetween(area, target))));
+  return Math.max(...gaps) > MAX_LINE ? Infinity : costOf(rank, gaps);
+}
+
+/**
  * Yield the boxes of a size whose corners are on a grid, and which lie in an area.
  * @param {Box} area
  * @param {Size} size
@@ -145,8 +156,7 @@ function tilesOf(sizes, targets, panes) {
   const tiles = sizes.flatMap((size, rank) =>
     Array.from(boxesIn({ left, top, right, bottom }, size, TILE), (box) => {
       const area = { ...box, right: Math.min(right, box.right + TILE), bottom: Math.min(bottom, box.bottom + TILE) };
-      const gaps = targets.map((boxes) => Math.min(...boxes.map((target) => gapBetween(area, target))));
-      return { area, rank, minCost: Math.max(...gaps) > MAX_LINE ? Infinity : costOf(rank, gaps) };
+      return { area, rank, minCost: minCostIn(area, rank, targets) };
     })
   );
   return tiles.filter(({ minCost }) => minCost < Infinity).sort((a, b) => a.minCost - b.minCost);
@@ -162,7 +172,7 @@ function tilesOf(sizes, targets, panes) {
 export function placeNote(sizes, targets, scene) {
   const near = targets.flat();
   const found = [];
-  let lowest = Infinity;
+  let lowest = MAX_COST;
   for (const { area, rank, minCost } of tilesOf(sizes, targets, scene.panes)) {
     if (minCost > lowest) break;
     const nearby = { ...scene, solid: scene.solid.filter((other) => overlaps(area, other, MARGIN)) };
@@ -171,11 +181,11 @@ export function placeNote(sizes, targets, scene) {
     const texts = scene.texts.filter((text) => overlaps(reach, text, MARGIN));
     for (const box of boxesIn(area, sizes[rank], GRID)) {
       if (near.some((target) => overlaps(box, target, MIN_LINE / 2)) || !isFree(box, nearby)) continue;
+      if (minCostIn(box, rank, targets) > lowest) continue;
       const lines = linesTo(box, targets, texts);
       const cost = costOf(rank, lines.map(lengthOf));
       if (cost > lowest || lines.length < targets.length) continue;
       const total = cost + clutter(box, lines, scene);
-      if (total > MAX_COST) continue;
       if (total <= lowest) found.push({ box, rank, cost, total });
       lowest = Math.min(lowest, total);
     }

@@ -110,8 +110,9 @@ export function crosses(a, b, box) {
   const { left, right, top, bottom } = box;
   if (Math.max(a.x, b.x) <= left || Math.min(a.x, b.x) >= right) return false;
   if (Math.max(a.y, b.y) <= top || Math.min(a.y, b.y) >= bottom) return false;
-  const sides = [left, right].flatMap((x) => [top, bottom].map((y) => turn(a, b, { x, y }) > 0));
-  return sides.includes(true) && sides.includes(false);
+  const isLeft = (/** @type {number} */ x, /** @type {number} */ y) => turn(a, b, { x, y }) > 0;
+  const side = isLeft(left, top);
+  return isLeft(right, bottom) !== side || isLeft(right, top) !== side || isLeft(left, bottom) !== side;
 }
 
 /**

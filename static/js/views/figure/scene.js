@@ -8,6 +8,8 @@
 const SOLID = `.node > :is(.body, .badge, .timer), .tag rect, .tag circle, .msg .shape, .xmark, .cell, .snap, .pointed,
   .mx-band-h, .mx-voters > *, .band, .fbar, .fall-bar, .mk, .ccard, .minimap, button, input, [data-picture] :is(svg, figure, :empty), .insp-f :is(svg, canvas),
   .dash-plot, [data-solid]`;
+/** These include the labels of entries that have scrolled under the headers of their rows. */
+const IGNORED = ".vh, .overlay, .toasts, .cell.clipped > *, .mx-h.clipped";
 
 /**
  * Add room for the width of a line, which would otherwise touch the first or the last letter.
@@ -47,9 +49,10 @@ export function measureScene(panes, measure) {
     // A folded stage lies over the other panes.
     if (getComputedStyle(pane).pointerEvents !== "none") scene.panes.push(measure(pane.getBoundingClientRect()));
     const add = (/** @type {Element} */ node, /** @type {Iterable<DOMRect>} */ rects) => {
-      if (!isDrawn(node) || node.closest(".vh, .overlay, .toasts")) return [];
+      if (!isDrawn(node) || node.closest(IGNORED)) return [];
       const boxes = [...rects].filter(({ width }) => width > 0).map(measure);
-      scene[node.closest("[data-faded]") ? "faint" : "solid"].push(...boxes);
+      // A faded server is still part of the situation, and its label can be read.
+      scene[node.closest("[data-faded]") && !node.closest(".node > .tag") ? "faint" : "solid"].push(...boxes);
       return boxes;
     };
     for (const node of pane.querySelectorAll(SOLID)) add(node, [node.getBoundingClientRect()]);

@@ -226,3 +226,11 @@ Deno.test("a write has spaces if they fit, and a learner's entry says so in any 
   assert.equal(spell(entry, { text: "+S6", detail: "learner", meaning: "" }, tight).detail, "learner");
   assert.equal(spell(entry, { text: "+S6", detail: "4 voters", meaning: "" }, tight).detail, "");
 });
+
+Deno.test("a command that is too long for a figure's cell wraps, also after its arrow", () => {
+  const entry = { ...using(OLD).log.entries[0], kind: /** @type {const} */ ("command") };
+  const tight = { lines: 2, mayWrap: true, fitsFirstLine: (/** @type {string} */ text) => text.length <= 10 };
+  const spelled = (/** @type {string} */ text) => spell(entry, { text, detail: "", meaning: "" }, tight);
+  assert.deepEqual(spelled("t7: open→commit"), { text: "t7: open→\u200bcommit", detail: "", isWrapped: true });
+  assert.deepEqual(spelled("x=2"), { text: "x = 2", detail: "" });
+});

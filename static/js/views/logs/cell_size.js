@@ -142,15 +142,16 @@ export function fitsWhole(wanted, range, measure) {
  * @param {[number, number]|null} range the first and the last of their indices
  * @param {number} base the index before the first column
  * @param {(range: [number, number]) => LabelWidths} measure
+ * @returns {{width: number, look: CellLook, isTight?: boolean}} `isTight` if their commands do not fit on one line
  */
 export function sizeForNotes(usual, wanted, range, base, measure) {
   const count = range ? range[1] - Math.max(base, range[0] - 1) : 0;
   if (!range || (count + SPARE_SHARE) * usual.width <= wanted.room) return usual;
   const needed = { ...wanted, columns: count + 1, labels: measure(range) };
-  // A command that is cut short says more than a term, unless nothing of it is left.
+  // A command that is wrapped or cut short says more than a term, unless nothing of it is left.
   const each = Math.floor(wanted.room / (count + SPARE_SHARE));
   const { width, look } = cellSize({ ...needed, prefersTerms: each < MIN_WIDTHS.line * wanted.scale });
-  return { width: Math.min(width, each), look };
+  return { width: Math.min(width, each), look, isTight: each < width };
 }
 
 /**

@@ -422,9 +422,9 @@ class LogMatrix {
     const commands = whole.look === "term" ? rangeWithCommands(vm) : null;
     const usual = commands ? sizeForCommands(whole, wanted, commands, measureRange) : whole;
     const evidence = evidenceRange(vm, (range) => fitsWhole(wanted, range, measureRange));
-    const { width, look } = sizeForNotes(usual, wanted, evidence, this.#columns.base, measureRange);
+    const { width, look, isTight } = sizeForNotes(usual, wanted, evidence, this.#columns.base, measureRange);
     setAttribute(this.root, "data-cell", look);
-    this.#speller.update(state, { ...space, width, look }, measure);
+    this.#speller.update(state, { ...space, width, look, isTight }, measure);
     setAttribute(this.root, "data-lines", String(this.#speller.current.lines));
     this.root.classList.toggle("spells-terms", this.#speller.spellsTerms);
     setProperty(this.root, "--cell-w", `${width}px`);

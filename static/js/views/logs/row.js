@@ -263,8 +263,9 @@ function updateCells(node, cells, props, shown) {
     if (isClipped(index)) look += " clipped";
     if (index <= (props.band?.end ?? 0)) look += " in-band";
     const written = props.size === "full" ? { text: fullText(cell.entry) } : caption;
-    const { text, detail } = spell(cell.entry, { ...caption, ...written }, props.spelling);
+    const { text, detail, isWrapped } = spell(cell.entry, { ...caption, ...written }, props.spelling);
     if (detail) look += cell.entry.kind === "command" && caption.meaning ? " detailed repeat" : " detailed";
+    if (isWrapped) look += " wrapped";
     if (props.picked === index) look += " picked";
     if (props.carried && index >= props.carried[0] && index <= props.carried[1]) look += " carried";
     if (props.active === index) look += " active";

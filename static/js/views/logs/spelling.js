@@ -17,6 +17,7 @@ const THREE_LINES_PX = 50;
  * @typedef {object} Spelling
  * @property {number} lines the number of lines that a cell has room for
  * @property {(text: string) => boolean} fitsFirstLine
+ * @property {boolean} [mayWrap] whether a command that is too long takes the lines of its term and its detail
  */
 
 /**
@@ -33,14 +34,16 @@ export const needsDetail = (entry, { detail }) =>
  * @param {Entry} entry
  * @param {Caption} caption
  * @param {Spelling} spelling
- * @returns {{text: string, detail: string}}
+ * @returns {{text: string, detail: string, isWrapped?: boolean}}
  */
-export function spell(entry, caption, { lines, fitsFirstLine }) {
+export function spell(entry, caption, { lines, fitsFirstLine, mayWrap }) {
   const { text, detail } = caption;
   const hasDetail = needsDetail(entry, caption);
   if (entry.kind === "configuration") return { text, detail: hasDetail && lines > 1 ? detail : "" };
   // In a cell of two lines, a detail moves the term up beside the text.
   const beside = !hasDetail || lines > 2 ? "" : lines === 2 ? ` T${entry.term}` : ` ${detail}`;
+  // A line may also end after an arrow, as in "open→commit".
+  if (mayWrap && !fitsFirstLine(text + beside)) return { text: text.replace("→", "→\u200b"), detail, isWrapped: true };
   return { text: fitsFirstLine(spaced(text) + beside) ? spaced(text) : text, detail };
 }
 
@@ -54,13 +57,14 @@ export function createSpeller() {
     spellsTerms: false,
     /**
      * @param {State} state
-     * @param {{width: number, look: import("./cell_size.js").CellLook, scale: number, rowHeight: number}} cell
+     * @param {{width: number, look: import("./cell_size.js").CellLook, scale: number, rowHeight: number,
+     *   isTight?: boolean}} cell
      * @param {(text: string) => number} measure
      */
-    update(state, { width, look, scale, rowHeight }, measure) {
+    update(state, { width, look, scale, rowHeight, isTight }, measure) {
       const lines = look === "line" || look === "term" ? 1 : rowHeight < THREE_LINES_PX * scale ? 2 : 3;
       const term = Math.max(0, ...Object.values(state.servers).map(({ log }) => log.entries.at(-1)?.term ?? 0));
-      const now = String([width, look, scale, lines, term]);
+      const now = String([width, look, scale, lines, term, isTight]);
       if (now === key) return;
       key = now;
       const room = (width - FRAME_PX) / scale;
@@ -68,6 +72,7 @@ export function createSpeller() {
       this.spellsTerms = look !== "line" && measure(t("term {term}", { term })) <= room + 1;
       this.current = {
         lines,
+        mayWrap: isTight && lines > 1,
         fitsFirstLine: (text) => measure(text) <= first,
       };
     },

@@ -132,6 +132,15 @@ def test_next_leads_along_the_whole_core_path():
     assert visited == [scenario.id for scenario in CORE]
 
 
+def test_the_core_scenarios_and_the_deeper_ones_are_each_numbered_without_gaps():
+    for lesson in built_in_lessons().working:
+        shown = [lesson_document(lesson, scenario)["scenario"] for scenario in lesson.scenarios]
+        for is_deeper in (False, True):
+            labels = [(each["number"], each["of"]) for each in shown if each["is_deeper"] == is_deeper]
+            assert labels == [(number + 1, len(labels)) for number in range(len(labels))]
+        assert sum(not each["is_deeper"] for each in shown) == len(lesson.core or lesson.scenarios)
+
+
 def test_next_returns_to_the_core_path_from_a_deeper_scenario():
     lesson = built_in_lessons().lesson("why-consensus-is-hard")
     assert next_of(lesson, "the-november-storm")["id"] == "you-are-the-network"

@@ -75,6 +75,8 @@ def _translation(part: Lesson | Scenario) -> dict[str, Any]:
 def lesson_document(lesson: Lesson, scenario: Scenario) -> dict[str, Any]:
     """Serialize a scenario for the lesson panel, as the `lesson` field of the welcome frame."""
     onward = after_reading(lesson, scenario)
+    # The core path and the deeper scenarios are numbered separately, so that Next never skips a number.
+    track = [each.id for each in lesson.scenarios if each.is_core == scenario.is_core]
     return {
         "id": lesson.id,
         "title": lesson.title,
@@ -83,8 +85,9 @@ def lesson_document(lesson: Lesson, scenario: Scenario) -> dict[str, Any]:
         "scenario": {
             "id": scenario.id,
             "title": scenario.title,
-            "number": scenario.number,
-            "of": len(lesson.scenarios),
+            "number": track.index(scenario.id) + 1,
+            "of": len(track),
+            "is_deeper": bool(lesson.core) and not scenario.is_core,
             "next": _next(lesson, scenario),
             "challenge": onward["kind"] == "problem",
             "reading": reading_of(lesson, scenario),

@@ -9,9 +9,10 @@ const FIRST_LESSON = "first-steps";
 
 /**
  * @param {import("./status.js").StepStatus["lesson"]} lesson
- * @param {{number?: number, of?: number}} scenario
+ * @param {{number?: number, of?: number, is_deeper?: boolean}} scenario
  */
-function scenarioLabel({ title, sheet }, { number, of }) {
+function scenarioLabel({ title, sheet }, { number, of, is_deeper }) {
+  if (is_deeper) return t("{title}, going deeper {number} of {of}", { title, number, of });
   if (!number || !of || of === 1) return title;
   return sheet?.length === of
     ? t("{title}, round {number} of {of}", { title, number, of })

@@ -145,27 +145,34 @@ chapters:
   why-consensus-is-hard/linearizability:
     - what does linearizable or strong consistency mean
     - my write succeeded but a later read returned the old value
+    - five servers should behave like a single machine
+  why-consensus-is-hard/timed-out:
     - can a request that timed out take effect later
   why-consensus-is-hard/consensus:
     - why does compare-and-set or CAS need consensus
-    - are quorum reads and writes enough without a leader, as in ABD
     - two users both got the same lock, seat or unique username
+    - are total order broadcast and atomic commit equivalent to consensus
+  why-consensus-is-hard/register:
+    - are quorum reads and writes enough without a leader, as in ABD
   why-consensus-is-hard/two-phase-commit:
     - why does 2PC block when the coordinator crashes
     - the difference between two-phase commit and consensus
     - a prepared transaction is stuck in doubt and keeps its locks
   why-consensus-is-hard/flp:
+    - what does the FLP impossibility result say
+    - does FLP apply to Paxos and every other algorithm
+  why-consensus-is-hard/flp-proof:
     - the proof of the FLP impossibility result
     - what is a bivalent configuration
-    - does FLP apply to Paxos and every other algorithm
   why-consensus-is-hard/progress:
     - how does Raft get around FLP
     - what is partial synchrony
     - does safety depend on timeouts
   why-consensus-is-hard/partitions:
     - is Raft CP or AP in the CAP theorem
-    - when is eventual consistency good enough
     - one data center is cut off and its clients get no answers
+  why-consensus-is-hard/eventual-consistency:
+    - when is eventual consistency good enough
   the-raft-algorithm/one-leader:
     - the proof of Election Safety
     - why must the vote be saved before the reply

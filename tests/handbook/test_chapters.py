@@ -23,7 +23,7 @@ def test_lessons_1_to_3_have_a_chapter():
 
 @pytest.mark.parametrize("chapter", CHAPTERS.values(), ids=CHAPTERS)
 def test_a_chapter_has_about_3000_words_and_its_figures_are_those_of_steps(chapter):
-    parts = [part for section in chapter.sections for part in section.parts]
+    parts = [part for section in chapter.all_sections for part in section.parts]
     # A figure with a switch shows one caption at a time.
     shown = " ".join(part.clips[0].html if part.clips else part.html for part in parts)
     assert 2_700 <= word_count(plain_html(shown)) <= 3_700
@@ -46,7 +46,7 @@ def test_the_chinese_chapter_is_complete_and_its_emphasis_is_rendered(chapter):
 
 
 def test_every_link_to_a_chapter_leads_to_a_section():
-    known = {f"{chapter.path}#{section.id}" for chapter in CHAPTERS.values() for section in chapter.sections}
+    known = {f"{chapter.path}#{section.id}" for chapter in CHAPTERS.values() for section in chapter.all_sections}
     known |= {chapter.path for chapter in CHAPTERS.values()}
     texts = [path.read_text(encoding="utf-8") for path in data_folder("lessons").glob("*/**/*.md")]
     links = {link for text in texts for link in re.findall(r"\]\((/chapter/[^)]*)\)", text)}
@@ -81,6 +81,8 @@ def test_the_browser_has_every_adjustable_picture():
         ("STEP", "nowhere", "chapter.md:12:7: found 'nowhere'"),
         ("§5.2", "§15.2", "the source '§15.2' is unknown"),
         ("::: section timers", "Stray.\n\n::: section timers", "chapter.md:6:1: found 'Stray.'"),
+        (FIGURE, "::: optional timers\ntitle: More\n\nText.\n:::\n", "found 'optional timers'"),
+        (FIGURE, "::: optional more\n\nText.\n:::\n", "an optional without title"),
         ("::: figure", "::: picture", "found 'picture'"),
         ("step: first/STEP", "picture: majority", "chapter.md:12:10: found 'majority'"),
         (FIGURE, SWITCH.replace("run: half", "run: halve"), "found 'halve'"),

@@ -149,7 +149,7 @@ def test_wordings_belong_to_existing_items_and_only_a_scenario_or_a_section_may_
     scenarios = {scenario.id for lesson in built_in_lessons().working for scenario in lesson.scenarios}
     assert set(wordings.pop("scenarios")) - scenarios == set()
     chapters = load_chapters(built_in_lessons().working, "en")
-    sections = {f"{lesson}/{section.id}" for lesson, chapter in chapters.items() for section in chapter.sections}
+    sections = {f"{lesson}/{section.id}" for lesson, chapter in chapters.items() for section in chapter.all_sections}
     assert set(wordings.pop("chapters")) - sections == set()
     assert {group: set(items) for group, items in wordings.items()} == {
         "ideas": set(book.pages),

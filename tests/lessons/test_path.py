@@ -8,6 +8,8 @@ from app.learning.lesson_tools.check import unknown_challenge
 from app.learning.lessons import load
 from app.learning.lessons.document import lesson_document
 from app.learning.lessons.model import SectionQuestion
+from app.learning.lessons.parse_path import WORDS_PER_MINUTE
+from app.learning.lessons.render import plain_html, word_count
 from tests.catalogue import built_in_lessons
 from tests.lessons.samples import only_lesson, write_chapter
 
@@ -54,6 +56,24 @@ def test_every_section_follows_one_core_scenario_and_has_a_question(chapter):
 def test_the_chinese_questions_are_complete(chapter):
     problems, (report,) = check_path(chapter.lesson, built_in_lessons())
     assert (problems, report.language, report.missing, report.stale) == ([], "zh-CN", (), ())
+
+
+def test_lesson_1_needs_at_most_18_minutes_of_reading():
+    chapter = CHAPTERS["why-consensus-is-hard"]
+    questions = sum(len(scenario.reading) for scenario in chapter.lesson.core)
+    assert sum(scenario.reading_minutes for scenario in chapter.lesson.core) <= 18
+    # The sections' minutes are rounded, so count the words too. A figure with a switch shows one caption at a time.
+    shown = [part.clips[0].html if part.clips else part.html for each in chapter.sections for part in each.parts]
+    assert word_count(plain_html(" ".join(shown))) / WORDS_PER_MINUTE + questions <= 18
+
+
+def test_lesson_1_shows_no_figure_of_a_scenario_before_it_is_played():
+    chapter = CHAPTERS["why-consensus-is-hard"]
+    sections, unplayed = {each.id: each for each in chapter.sections}, [each.id for each in chapter.lesson.scenarios]
+    for scenario in chapter.lesson.core:
+        unplayed.remove(scenario.id)
+        parts = [part for section in scenario.reading for part in sections[section.id].parts]
+        assert [clip.anchor for part in parts for clip in part.clips if clip.step.scenario in unplayed] == []
 
 
 def test_the_right_option_has_no_fixed_place():

@@ -76,6 +76,7 @@ class HandbookTexts(Texts):
     )
     chapter_of = Text("Lesson {number}: {title}")
     reading_time = Text("about {minutes} min to read")
+    optional_part = Text("Optional, {minutes} min")
     try_it = Text("Try it")
     play_lesson = Text("Play the lesson")
     bad_range = Text("The experiment does not offer this range of timeouts.")

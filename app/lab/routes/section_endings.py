@@ -33,6 +33,7 @@ class SectionEnding:
     """The end of a section in the reading of `scenario`, which is played at `lab`.
 
     The reading continues with `following`. If that is None, the path continues with `onward`.
+    `optional_questions` are those of the section's optional parts, by the parts' IDs.
     """
 
     scenario: Scenario
@@ -41,6 +42,7 @@ class SectionEnding:
     problem: dict[str, Any] | None
     following: SectionToRead | None
     onward: Stop
+    optional_questions: dict[str, SectionQuestion]
 
 
 def section_endings(chapter: Chapter, words: Words) -> dict[str, SectionEnding]:
@@ -61,6 +63,7 @@ def section_endings(chapter: Chapter, words: Words) -> dict[str, SectionEnding]:
             describe(section.question),
             following,
             after_reading(lesson, scenario),
+            {part.id: part.question for part in section.optional if isinstance(part.question, SectionQuestion)},
         )
         for scenario in lesson.scenarios
         for section, following in zip_longest(scenario.reading, scenario.reading[1:])

@@ -26,7 +26,7 @@ from app.learning.lessons.error import LessonError, ScriptError, shown, unknown_
 from app.learning.lessons.files import LessonFiles
 from app.learning.lessons.load import load_translation, read_document
 from app.learning.lessons.model import Lesson, Scenario, TranslationReport
-from app.learning.lessons.parse_path import CHAPTER_FILE, WORDS_PER_MINUTE
+from app.learning.lessons.parse_path import CHAPTER_FILE, OPTIONAL, WORDS_PER_MINUTE, optional_parts
 from app.learning.lessons.render import html_of, plain_html, word_count
 
 SIDES: Final = ("with", "without")
@@ -85,11 +85,22 @@ class ChapterPart:
 
 @dataclass(slots=True, frozen=True)
 class ChapterSection:
-    """One argument of a chapter. `id` is its anchor."""
+    """One argument of a chapter. `id` is its anchor. The `optional` parts follow its text, and start folded."""
 
     id: str
     title: str
     parts: tuple[ChapterPart, ...]
+    optional: tuple[ChapterSection, ...] = ()
+
+    @property
+    def text(self) -> str:
+        """The paragraphs and captions as plain text, without the optional parts."""
+        return plain_html(" ".join(part.html for part in self.parts))
+
+    @property
+    def minutes(self) -> int:
+        """The estimated reading time, without the optional parts."""
+        return max(1, round(word_count(self.text) / WORDS_PER_MINUTE))
 
 
 @dataclass(slots=True, frozen=True)
@@ -109,9 +120,14 @@ class Chapter:
         return f"/chapter/{self.lesson.id}"
 
     @property
+    def all_sections(self) -> list[ChapterSection]:
+        """The sections, each followed by its optional parts."""
+        return [each for section in self.sections for each in (section, *section.optional)]
+
+    @property
     def text(self) -> str:
         """All paragraphs and captions, as plain text."""
-        return plain_html(" ".join(part.html for section in self.sections for part in section.parts))
+        return " ".join(section.text for section in self.all_sections)
 
     @property
     def works(self) -> dict[str, str]:
@@ -121,8 +137,8 @@ class Chapter:
 
     @property
     def minutes(self) -> int:
-        """The estimated reading time, rounded to five minutes."""
-        return 5 * max(1, round(word_count(self.text) / WORDS_PER_MINUTE / 5))
+        """The estimated reading time, without the optional parts, rounded to five minutes."""
+        return 5 * max(1, round(sum(section.minutes for section in self.sections) / 5))
 
 
 def has_chapter(lesson: Lesson) -> bool:
@@ -152,7 +168,7 @@ def load_chapter(lesson: Lesson, lessons: Sequence[Lesson], tag: str) -> Chapter
     allow_blocks(whole, ("section",), "a chapter")
     if stray := next((part for part in whole.parts if isinstance(part, Prose)), None):
         raise LessonError(stray.place, shown(stray.text.splitlines()[0]), "::: section and its name")
-    reject_duplicate_names(whole.blocks)
+    reject_duplicate_names([*whole.blocks, *(each for block in whole.blocks for each in optional_parts(block))])
     # If two lessons have a scenario with the same ID, the chapter means that of its own lesson.
     scenarios = {scenario.id: (each, scenario) for each in (*lessons, lesson) for scenario in each.scenarios}
     sections = tuple(_section(block, scenarios) for block in whole.blocks)
@@ -164,8 +180,14 @@ def load_chapter(lesson: Lesson, lessons: Sequence[Lesson], tag: str) -> Chapter
 def _section(block: Block, scenarios: dict[str, tuple[Lesson, Scenario]]) -> ChapterSection:
     require_name(block)
     allow_fields(block, ("title",))
-    allow_blocks(block, ("rule", "figure"), "a section")
-    return ChapterSection(block.name, required(block, "title").value, tuple(_parts(block.parts, scenarios)))
+    if block.kind == OPTIONAL:
+        allow_blocks(block, ("rule", "figure"), "an optional part")
+    else:
+        allow_blocks(block, ("rule", "figure", OPTIONAL), "a section")
+    optional = optional_parts(block)
+    parts = tuple(_parts((part for part in block.parts if part not in optional), scenarios))
+    title = required(block, "title").value
+    return ChapterSection(block.name, title, parts, tuple(_section(each, scenarios) for each in optional))
 
 
 def _parts(parts: Iterable[Prose | Block], scenarios: dict[str, tuple[Lesson, Scenario]]) -> Iterator[ChapterPart]:

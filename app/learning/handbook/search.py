@@ -102,7 +102,7 @@ def _rules(book: Handbook, wordings: Mapping[str, list[str]]) -> Iterator[Search
 def _chapters(chapters: Iterable[Chapter], wordings: Mapping[str, list[str]]) -> Iterator[SearchEntry]:
     """Yield an entry for each section of the chapters. A caption is not quoted, because it needs its figure."""
     for chapter in chapters:
-        for section in chapter.sections:
+        for section in chapter.all_sections:
             paragraphs = [text for part in section.parts if part.kind != "figure" for text in _paragraphs(part.html)]
             passages = [("", text) for text in paragraphs or [chapter.summary]]
             path, name = f"{chapter.path}#{section.id}", f"{chapter.lesson.id}/{section.id}"

@@ -170,12 +170,16 @@ class SectionQuestion:
 
 @dataclass(slots=True, frozen=True)
 class SectionToRead:
-    """A section of the lesson's chapter. `minutes` includes its question, which may be a practice problem."""
+    """A section of the lesson's chapter. `minutes` includes its question, which may be a practice problem.
+
+    It doesn't include the `optional` parts.
+    """
 
     id: str
     title: str
     minutes: int
     question: SectionQuestion | Challenge | None
+    optional: tuple[SectionToRead, ...] = ()
 
 
 @dataclass(slots=True, frozen=True)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
 from app.learning.lessons.blocks import Block, Prose
@@ -21,6 +21,8 @@ from app.learning.lessons.translation import Document
 
 PATH_FILE: Final = "path.md"
 CHAPTER_FILE: Final = "chapter.md"
+OPTIONAL: Final = "optional"
+"""The container of a part of a section that the reader may unfold."""
 WORDS_PER_MINUTE: Final = 150
 """The speed at which a student follows an argument and looks at its figures."""
 QUESTION_MINUTES: Final = 1
@@ -42,29 +44,40 @@ def parse_path(path: Document, chapter: Document, scenarios: Sequence[str]) -> R
             if name in seen:
                 raise LessonError(place, f"{shown(name)} again", "each section once")
             seen.append(name)
-    questions = dict(_questions(path.whole, seen))
+    optional = [part.name for name in seen for part in optional_parts(sections[name])]
+    questions = dict(_questions(path.whole, seen, optional))
     return {
-        scenario: tuple(_section(sections[name], questions.get(name)) for name in front.texts(scenario))
+        scenario: tuple(_section(sections[name], questions) for name in front.texts(scenario))
         for scenario in front.places
     }
 
 
-def _section(block: Block, question: SectionQuestion | Challenge | None) -> SectionToRead:
+def optional_parts(section: Block) -> list[Block]:
+    """Return the parts of a section that the reader may unfold."""
+    return [block for block in section.blocks if block.kind == OPTIONAL]
+
+
+def _section(block: Block, questions: Mapping[str, SectionQuestion | Challenge]) -> SectionToRead:
+    question = questions.get(block.name)
     # Counting the Markdown is close enough, and spares every command that loads lessons the rendering.
-    words = sum(word_count(each.prose) for each in (block, *block.blocks))
+    words = sum(word_count(each.prose) for each in (block, *block.blocks) if each.kind != OPTIONAL)
     minutes = max(1, round(words / WORDS_PER_MINUTE)) + (QUESTION_MINUTES if question else 0)
-    return SectionToRead(block.name, required(block, "title").value, minutes, question)
+    optional = tuple(_section(part, questions) for part in optional_parts(block))
+    return SectionToRead(block.name, required(block, "title").value, minutes, question, optional)
 
 
-def _questions(whole: Block, sections: Sequence[str]) -> Iterator[tuple[str, SectionQuestion | Challenge]]:
+def _questions(
+    whole: Block, sections: Sequence[str], optional: Sequence[str]
+) -> Iterator[tuple[str, SectionQuestion | Challenge]]:
     allow_blocks(whole, ("question", "problem"), "a path")
     if stray := next((part for part in whole.parts if isinstance(part, Prose)), None):
         raise LessonError(stray.place, shown(stray.text.splitlines()[0]), "::: question and the name of its section")
     reject_duplicate_names(whole.blocks)
     for block in whole.blocks:
         require_name(block)
-        if block.name not in sections:
-            raise unknown_word(block.place, block.name, sections, "section on the path")
+        legal = [*sections, *optional] if block.kind == "question" else sections
+        if block.name not in legal:
+            raise unknown_word(block.place, block.name, legal, "section on the path")
         yield block.name, _question(block) if block.kind == "question" else _problem(block)
 
 

@@ -30,10 +30,29 @@ function drawWhenNear(root) {
   return draw;
 }
 
+/** Unfold the optional part that the address points at or into. */
+function unfoldTarget() {
+  const target = document.getElementById(location.hash.slice(1));
+  const part = target?.closest("details");
+  if (!part || part.open) return;
+  part.open = true;
+  target?.scrollIntoView();
+}
+
+function unfoldAll() {
+  for (const part of document.querySelectorAll(".hb-optional")) part.toggleAttribute("open", true);
+}
+
+const printButton = /** @type {HTMLElement} */ (document.getElementById("print"));
 const adjustable = /** @type {HTMLElement[]} */ ([...document.querySelectorAll(".hb-picture > *")]).map(drawWhenNear);
 showDrawings(document);
 showSectionEndings(document);
 connectFigures();
+unfoldTarget();
+addEventListener("hashchange", unfoldTarget);
+// These come before the listeners that draw the pictures for printing, which skip hidden ones.
+printButton.addEventListener("click", unfoldAll);
+addEventListener("beforeprint", unfoldAll);
 const drawPicture = drawPictures();
-printWithPictures(/** @type {HTMLElement} */ (document.getElementById("print")), drawPicture, adjustable);
+printWithPictures(printButton, drawPicture, adjustable);
 void drawAhead(drawPicture, adjustable);

@@ -50,6 +50,8 @@ def test_no_choice_of_outcomes_avoids_the_contradiction_of_flp(new_context, serv
     page = new_context(390, 844).new_page()
     find = open_chapter(page, server, "why-consensus-is-hard")
     starts = find("flp-start")
+    expect(starts).to_be_hidden()
+    page.get_by_role("heading", name="The proof of FLP").click()
     starts.get_by_role("button", name="Crash S3").click()
     expect(starts.get_by_role("status")).to_contain_text("Some start must be open.")
     starts.get_by_role("button", name="B: Start 4").click()
@@ -64,3 +66,12 @@ def test_no_choice_of_outcomes_avoids_the_contradiction_of_flp(new_context, serv
     expect(swap.locator("li:visible")).to_contain_text("so s is a step of P too")
     expect(swap.get_by_role("button", name="Start again")).to_be_focused()
     assert page.evaluate("document.documentElement.scrollWidth") == 390
+
+    # A link unfolds its optional part, which has its own question. Printing unfolds the others.
+    page.evaluate("location.hash = 'two-phase-commit'")
+    expect(page.get_by_role("heading", name="Why two-phase commit blocks")).to_be_in_viewport()
+    page.get_by_text("“I said no.”").click()
+    expect(page.get_by_text("Right. A commit needs every archive's yes")).to_be_visible()
+    expect(find("register")).to_be_hidden()
+    page.evaluate("dispatchEvent(new Event('beforeprint'))")
+    expect(find("register")).to_be_visible()

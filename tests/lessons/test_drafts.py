@@ -208,6 +208,16 @@ def test_a_draft_that_was_stored_without_figures_opens():
     assert Draft.model_validate(content) == Draft.model_validate(draft())
 
 
+@pytest.mark.parametrize("is_ordered", [False, True])
+def test_a_draft_can_keep_the_order_of_its_answers(is_ordered):
+    content = draft()
+    content["steps"][0]["question"]["is_ordered"] = is_ordered
+    stored = Draft.model_validate(content)
+    (scenario,) = read_revision(jobs.build(stored, "mine", must_pass=False)).scenarios
+    assert scenario.questions[0].is_ordered == is_ordered
+    assert ("is_ordered" in stored.model_dump_json()) == is_ordered
+
+
 @pytest.mark.parametrize("text", HOSTILE)
 def test_typed_text_stays_text(text):
     content = draft()

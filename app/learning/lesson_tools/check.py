@@ -16,6 +16,7 @@ from typing import Final
 
 from app.learning.lesson_tools.chapter import check_chapter, check_path
 from app.learning.lesson_tools.claims import ClaimChecker, misquoted_claims
+from app.learning.lesson_tools.giveaways import long_answers, winning_habits
 from app.learning.lesson_tools.proof import prove
 from app.learning.lesson_tools.recordings import unused_recordings, wrong_recordings
 from app.learning.lesson_tools.rehearsal import can_be_rehearsed, false_claims, play_detours, rehearse
@@ -101,7 +102,9 @@ def check_lesson(lesson: Lesson) -> list[str]:
 
 def check_scenario(scenario: Scenario, lesson: Lesson) -> ScenarioReport:
     """Run all checks on a scenario."""
-    report = ScenarioReport(scenario, warnings=[*style_warnings(scenario), *unused_recordings(scenario)])
+    report = ScenarioReport(
+        scenario, warnings=[*style_warnings(scenario), *long_answers(scenario), *unused_recordings(scenario)]
+    )
     report.problems.extend(wording(scenario, lesson.works))
     report.problems.extend(wrong_recordings(scenario))
     report.problems.extend(misquoted_claims(scenario))
@@ -227,7 +230,7 @@ def _tell_lesson(lesson: Lesson | BrokenLesson, catalogue: Catalogue, tell: Call
     problems = [*_missing_prerequisites(lesson, catalogue), *check_lesson(lesson), *chapter_problems, *path_problems]
     for problem in problems:
         tell(f"  WRONG   {problem}")
-    warnings = list(_only_in_translations(lesson, style_warnings))
+    warnings = [*_only_in_translations(lesson, style_warnings), *winning_habits(lesson)]
     for warning in warnings:
         tell(f"  WARNING {warning}")
     for translation in (*lesson.reports, *chapter_translations, *path_translations):

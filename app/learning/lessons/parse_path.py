@@ -9,6 +9,7 @@ from app.learning.lessons.blocks import Block, Prose
 from app.learning.lessons.containers import (
     allow_blocks,
     allow_fields,
+    is_yes,
     reject_duplicate_names,
     require_name,
     required,
@@ -17,6 +18,7 @@ from app.learning.lessons.containers import (
 from app.learning.lessons.error import LessonError, shown, unknown_word
 from app.learning.lessons.model import Challenge, SectionOption, SectionQuestion, SectionToRead
 from app.learning.lessons.render import html_of, plain, word_count
+from app.learning.lessons.shuffle import shuffled
 from app.learning.lessons.translation import Document
 
 PATH_FILE: Final = "path.md"
@@ -82,7 +84,7 @@ def _questions(
 
 
 def _question(block: Block) -> SectionQuestion:
-    allow_fields(block, ("answer",))
+    allow_fields(block, ("answer", "ordered"))
     allow_blocks(block, ("option",), "a question")
     reject_duplicate_names(block.blocks)
     answer, names = required(block, "answer"), [option.name for option in block.blocks]
@@ -90,7 +92,9 @@ def _question(block: Block) -> SectionQuestion:
         raise LessonError(block.place, "a question with fewer than two options", "::: option and its name")
     if answer.value not in names:
         raise unknown_word(answer.place, answer.value, names, "option")
-    return SectionQuestion(html_of(text_of(block)), tuple(_option(each, answer.value) for each in block.blocks))
+    options = {each.name: _option(each, answer.value) for each in block.blocks}
+    order = names if is_yes(block, "ordered") else shuffled(block.name, names)
+    return SectionQuestion(html_of(text_of(block)), tuple(options[name] for name in order))
 
 
 def _option(block: Block, answer: str) -> SectionOption:

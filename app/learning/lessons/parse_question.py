@@ -38,4 +38,6 @@ def parse_question(block: Block, step: int, outer: Scope) -> Question:
         "remember": own,
         "outcome": outcome,
     }
+    if containers.is_yes(block, "ordered"):
+        common["is_ordered"] = True
     return kind.parse(QuestionSource(block, common, kind.inner_fields, scope, scope.inside(outcome)))

@@ -22,7 +22,7 @@ NOT_JUDGED: Final = frozenset(
         *("views", "targets", "gestures", "solution", "viewpoint", "turn_us", "subjects", "figure", "dashboard"),
         *("missed", "late", "prompt", "aim", "answer", "outcome", "unit", "claims"),
         *("says", "because", "instead", "says_because", "says_instead", "moves", "rule", "rule_name"),
-        *("table", "logs", "start", "attacks", "names", "given", "replaces", "timing"),
+        *("table", "logs", "start", "attacks", "names", "given", "replaces", "timing", "is_ordered"),
     }
 )
 """Fields of steps, goals and questions that cannot change a grade. A new field counts until it is listed here."""

@@ -157,6 +157,7 @@ def _question(name: str, question: DraftQuestion, ask: str, done: PlayedStep, be
         "after": "; ".join(line for line in directives if line == directives[-1]),
         "wait": format_duration(max(0, (done.last_event_us or 0) - since_us)),
         "answer": OPTION_IDS[answer],
+        "ordered": "yes" if question.is_ordered else "",
         "source": "none",
         "aim": one_line(wrong.text) or MISSING,
     }

@@ -27,11 +27,14 @@
 
 /**
  * A question. `answer` is the index of the right option. If it `is_fixed`, the conditions are ignored.
+ *
+ * Students see the options shuffled, unless the question `is_ordered`.
  * @typedef {object} DraftQuestion
  * @property {string} prompt
  * @property {boolean} is_fixed
  * @property {number} answer
  * @property {DraftOption[]} options
+ * @property {boolean} [is_ordered]
  */
 
 /**

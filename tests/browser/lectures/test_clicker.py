@@ -111,7 +111,7 @@ def test_the_class_votes_discusses_and_votes_again(new_context: NewContext, serv
     with hall_for(new_context, server, ELECTION) as hall:
         slide, lesson = hall.projector.locator(".slide"), Lab(hall.phone).lesson
         hall.check(hall.lab)
-        hall.vote(0)
+        hall.vote(1)
         hall.press(hall.lab)
         assert hall.check(hall.lab)["move"] == "split"
         expect(slide).to_contain_text("Vote closed")
@@ -121,9 +121,9 @@ def test_the_class_votes_discusses_and_votes_again(new_context: NewContext, serv
         # The next press shows the split, but not the right answer, and the run still waits.
         hall.press(hall.lab)
         assert hall.check(hall.lab)["move"] == "outcome"
-        expect(slide.locator(".slide-count")).to_have_text(["1", "0", "0"])
+        expect(slide.locator(".slide-count")).to_have_text(["0", "1", "0"])
         expect(slide.locator(".right")).to_have_count(0)
-        expect(lesson.locator(".opt .num")).to_have_text(["1", "0", "0"])
+        expect(lesson.locator(".opt .num")).to_have_text(["0", "1", "0"])
         for part in lesson.locator(".predict-h, .opt").all():
             expect(part).to_be_in_viewport(ratio=0.9)
         expect(lesson).not_to_contain_text("Now see what happens")
@@ -139,7 +139,7 @@ def test_the_class_votes_discusses_and_votes_again(new_context: NewContext, serv
         assert hall.until(hall.lab)["move"] == "close"
         hall.lab.evaluate("Date.now = window.ticking")
         expect(lesson.get_by_text("Second vote")).to_be_visible()
-        hall.vote(1)
+        hall.vote(0)
 
         # The timeline has its own use for the key.
         Lab(hall.lab).unfold("Timeline")
@@ -279,7 +279,7 @@ def test_a_phone_names_the_option_under_test_and_judges_its_own(new_context, req
     with LectureHall(new_context, server, "invent-raft", scenario) as hall:
         hall.advance_to("close")
         expect(hall.phone.locator(".predict")).to_be_in_viewport(ratio=1)
-        hall.vote(0)
+        hall.vote(scenario.questions[0].shown_options.index(own))
         hall.vote_as_classmates(right.id, right.id)
         hall.advance_to("turn")
         box = hall.phone.locator(".predict")

@@ -140,7 +140,7 @@ def test_a_lecture_and_its_homework(page: Page, new_context: NewContext, server:
     )
 
     # The class votes. Dana closes her browser meanwhile.
-    expect(ben.page.locator('.opt [data-letter="B"]')).to_contain_text(STANDS)
+    expect(ben.page.locator('.opt [data-letter="A"]')).to_contain_text(STANDS)
     answer(amara, STANDS)
     answer(ben, ASKS)
     dana.page.goto("about:blank")

@@ -39,7 +39,7 @@ class Design(MultipleChoice):
     within_us: int | None
 
     kind = "design"
-    own_fields: ClassVar[tuple[str, ...]] = ("then", "stands", "falls", "within")
+    own_fields: ClassVar[tuple[str, ...]] = ("then", "stands", "falls", "within", "ordered")
     inner_fields: ClassVar[Mapping[str, tuple[str, ...]]] = {"option": ("do", "because", "instead")}
     is_per_branch = True
 

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Final
 
 from app.learning.lessons.error import LessonError
 from app.learning.lessons.questions.base import NamedText, Question
+from app.learning.lessons.shuffle import shuffled
 
 if TYPE_CHECKING:
     from app.learning.lessons.questions.source import QuestionSource
@@ -39,9 +40,17 @@ class Option:
 
 @dataclass(slots=True, frozen=True)
 class MultipleChoice(Question):
-    """A question with options."""
+    """A question with options. Learners see them shuffled, unless the question `is_ordered`."""
 
     options: tuple[Option, ...]
+    is_ordered: bool = field(default=False, kw_only=True)
+
+    @property
+    def shown_options(self) -> tuple[Option, ...]:
+        """The options in the order in which learners see them."""
+        if self.is_ordered:
+            return self.options
+        return tuple(map(self.option, shuffled(self.id, (option.id for option in self.options))))
 
     def option(self, option: str) -> Option:
         """Return the option with the given ID. Raises KeyError if there is none."""
@@ -68,10 +77,10 @@ class MultipleChoice(Question):
         return dict(self.labels()).get(choice, choice)
 
     def labels(self) -> list[tuple[str, str]]:
-        return [(option.id, option.says) for option in self.options]
+        return [(option.id, option.says) for option in self.shown_options]
 
     def corrections(self) -> list[tuple[str, str]]:
-        return [(option.says, option.instead) for option in self.options if option.id not in self.right_options]
+        return [(each.says, each.instead) for each in self.shown_options if each.id not in self.right_options]
 
     def feedback_texts(self) -> list[tuple[str, str | None]]:
         return [(f"{each.instead} {each.because}", each.id if self.is_per_branch else None) for each in self.options]

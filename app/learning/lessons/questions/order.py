@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
-from hashlib import sha256
 from typing import TYPE_CHECKING, ClassVar, Final
 
 from app.common.texts import Parts
@@ -13,6 +12,7 @@ from app.learning.lessons.error import ScriptError
 from app.learning.lessons.event_pattern import event_pattern
 from app.learning.lessons.judging import Asked, Judge, RunPoint
 from app.learning.lessons.questions.base import FixedFeedback, Question, SolutionOutcome
+from app.learning.lessons.shuffle import shuffled
 from raft_core.sim.step import Step
 
 if TYPE_CHECKING:
@@ -91,10 +91,11 @@ class Order(FixedFeedback):
 
     def labels(self) -> list[tuple[str, str]]:
         """Return the items shuffled, and never in the right order."""
-        mixed = sorted(self.items, key=lambda item: sha256(f"{self.id} {item.id}".encode()).digest())
-        if [item.id for item in mixed] == self.answer.split(","):
+        says = {item.id: item.says for item in self.items}
+        mixed = shuffled(self.id, says)
+        if mixed == self.answer.split(","):
             mixed.reverse()
-        return [(item.id, item.says) for item in mixed]
+        return [(item, says[item]) for item in mixed]
 
     def check_decided(self, decision: SolutionOutcome) -> str:
         for group in decision.came_true.split(","):

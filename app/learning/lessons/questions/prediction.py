@@ -38,7 +38,7 @@ class Prediction(MultipleChoice):
     wait_us: int | None = None
 
     kind = "predict"
-    own_fields = ("after", "wait")
+    own_fields = ("after", "wait", "ordered")
     inner_fields: ClassVar[Mapping[str, tuple[str, ...]]] = {"option": ("when", "because", "instead")}
 
     @classmethod

@@ -53,7 +53,7 @@ class Repair(Design):
     """
 
     kind = "repair"
-    own_fields: ClassVar[tuple[str, ...]] = ("stands", "falls")
+    own_fields: ClassVar[tuple[str, ...]] = ("stands", "falls", "ordered")
     inner_fields: ClassVar[Mapping[str, tuple[str, ...]]] = {
         "option": ("do", "then", "moves", "because", "instead", "rule", "name")
     }

@@ -5,7 +5,7 @@
 
 import { html, live, repeat } from "../../page/html.js";
 import { t } from "../../words/translate.js";
-import { menuEntries } from "../shared/fields.js";
+import { checkbox, menuEntries } from "../shared/fields.js";
 import { addButton, conditionField, problemsAt, removeButton, textField } from "./fields.js";
 import { waitButton } from "./steps.js";
 
@@ -121,6 +121,9 @@ export function questionFields(editing, step, number) {
       ${problemsAt(`${prefix}answer`)}
       ${repeat(question.options, (option) => option, (_, at) => optionFields(editing, question, number, at))}
       ${question.options.length < MAX_OPTIONS && addButton(t("Add an answer"), addOption)}
+      ${checkbox(t("Show the answers in this order, and don't shuffle them"), question, "is_ordered", {
+        onInput: () => editing.changed(),
+      })}
     </fieldset>
   `;
 }

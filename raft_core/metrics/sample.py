@@ -41,8 +41,11 @@ class Chart:
 
 
 STATE_CHART: Final = "leader"
+CANDIDACIES: Final = "candidacies"
+"""The chart of the elections that each server starts. It is the only one for which etcd has no metric."""
 CHARTS: Final = {
     "latency": Chart("Commit latency", "ms"),
+    CANDIDACIES: Chart("Elections started", "per s"),
     "elections": Chart("Leader changes", "per s"),
     "snapshots": Chart("Snapshots taken", "per s"),
     "commits": Chart("Commits", "per s"),
@@ -54,6 +57,14 @@ CHARTS: Final = {
     "transfers": Chart("Snapshots received", "per s"),
 }
 """The charts of values, which follow that of the states. static/js/views/metrics/charts.js has the same names."""
+
+
+def as_in_etcd(sample: Sample) -> Sample:
+    """Return a sample with only the values that etcd reports."""
+    servers = {name: report.copy() for name, report in sample["servers"].items()}
+    for report in servers.values():
+        report["values"] = {chart: value for chart, value in report["values"].items() if chart != CANDIDACIES}
+    return {"time_us": sample["time_us"], "servers": servers}
 
 
 def values_of(samples: Sequence[Sample], chart: str, server: str = "") -> list[float]:

@@ -6,7 +6,7 @@ from typing import Final
 from raft_core.ids import NOBODY
 from raft_core.metrics import interval as counter
 from raft_core.metrics.interval import COUNTERS, Interval
-from raft_core.metrics.sample import FOLLOWS, LEADERLESS, LEADS, SCALE, SILENT, ServerSample
+from raft_core.metrics.sample import CANDIDACIES, FOLLOWS, LEADERLESS, LEADS, SCALE, SILENT, ServerSample
 from raft_core.role import LEADER
 from raft_core.sim.server import Server
 
@@ -14,6 +14,7 @@ SAMPLE_INTERVALS: Final = 2
 """The intervals that a sample covers. A reading's whole window would blur the order in which things change."""
 
 _RATES: Final = {
+    CANDIDACIES: counter.ELECTIONS,
     "elections": counter.LEADERS_SEEN,
     "snapshots": counter.SNAPSHOTS,
     "commits": counter.COMMITTED,

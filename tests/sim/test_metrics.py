@@ -8,6 +8,7 @@ import pytest
 from app.common.wire.step import Step
 from app.lab.live.stream import Stream
 from raft_core.metrics import CLUSTER_METRICS, SERVER_METRICS, baseline
+from raft_core.metrics.sample import values_of
 from raft_core.script import ScriptError, View, parse, parse_predicate, run
 from raft_core.session import Session
 
@@ -122,7 +123,8 @@ def test_the_baseline_is_healthy_however_sick_the_cluster_is(timing, load, commi
         ("disk S3 hang; run 2s", "S3", "follower", {"disk": None}),
         ("pause S3; run 1s", "S3", "silent", {"commits": None}),
         ("isolate S3; run 1s", "S3", "leaderless", {"commits": 0, "network": None}),
-        ("transfer S2; run 400ms", "S2", "leader", {"elections": 2.5}),
+        ("transfer S2; run 400ms", "S2", "leader", {"candidacies": 2.5, "elections": 2.5}),
+        ("transfer S2; run 400ms", "S3", "follower", {"candidacies": 0, "elections": 2.5}),
         ("set blocking_disk=on; disk S1 fsync=100ms; run 2s", "S1", "leader", {"disk": 100, "network": 20}),
     ],
 )
@@ -130,3 +132,9 @@ def test_a_sample_has_what_a_real_server_would_report(fault, server, state, expe
     report = readings(played(f"{EXACT}; {fault}"))[-1].sample["servers"][server]
     found = {chart: value / 1000 for chart, value in report["values"].items()}
     assert (report["state"], {chart: found.get(chart) for chart in expected}) == (state, expected)
+
+
+def test_elections_without_a_winner_are_charted_for_the_server_that_starts_them():
+    samples = [each.sample for each in readings(played(f"{EXACT}; crash S1; crash S2; run 3s"))[-10:]]
+    assert any(values_of(samples, "candidacies", "S3"))
+    assert not any(values_of(samples, "elections"))

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import ClassVar, Final
 
 from raft_core.ids import NOBODY, server_name, server_number
-from raft_core.metrics.sample import Sample
+from raft_core.metrics.sample import Sample, as_in_etcd
 from raft_core.phrase import Text, Texts
 from raft_core.practice.fields import ChoiceField, FieldOption
 from raft_core.practice.outages.run import MeteredRun
@@ -92,8 +92,8 @@ def action_field(name: str, label: str, servers: Sequence[str]) -> ActionField:
 
 
 def samples_of(run: MeteredRun) -> list[Sample]:
-    """Return all samples of a run."""
-    return [reading.sample for reading in run.meter.readings]
+    """Return all samples of a run, as etcd's dashboard would have them."""
+    return [as_in_etcd(reading.sample) for reading in run.meter.readings]
 
 
 def members_of(run: MeteredRun) -> list[str]:

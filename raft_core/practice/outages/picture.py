@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from itertools import groupby
 from typing import ClassVar, Final
 
-from raft_core.metrics.sample import CHARTS, Sample, format_value, mean_of, values_of
+from raft_core.metrics.sample import CANDIDACIES, CHARTS, Sample, format_value, mean_of, values_of
 from raft_core.practice.pictures import Picture
 
 _COLUMN_SAMPLES: Final = 4
@@ -55,6 +55,8 @@ class DashboardPicture(Picture):
         lines.append("Leader stability (L leads, f follows, ? knows no leader, - does not answer)")
         lines += [_row(f"  {server}", [_states(each, server) for each in columns]) for server in servers]
         for name, chart in CHARTS.items():
+            if name == CANDIDACIES:
+                continue
             rows = {server: [_mean(each, name, server) for each in columns] for server in servers}
             lines.append(", ".join(filter(None, [chart.title, chart.unit])))
             for cells, same in groupby(servers, key=rows.__getitem__):

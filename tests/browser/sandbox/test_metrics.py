@@ -35,7 +35,7 @@ def test_the_charts_share_a_cursor_and_a_click_or_a_key_goes_to_that_moment(page
     lab = Lab(page).enter(server.url, "cluster S1 S2 S3 load=20; timeout S1; run 4s; crash S1; crash S2; run 4s")
     lab.inspector.get_by_role("tab", name="Metrics").click()
     expect(lab.inspector.locator(".dash h3")).to_contain_text(
-        ["Leader stability", "Commit latency", "Leader changes per second", "Snapshots per second"]
+        ["Leader stability", "Commit latency", "Elections started per second", "Leader changes per second"]
     )
     expect(lab.inspector.locator(".dash-markers")).to_contain_text("crash S1; crash S2")
     slider = lab.inspector.get_by_role("slider", name="Time in the charts")

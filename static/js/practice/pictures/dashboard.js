@@ -1,6 +1,7 @@
 // The picture of an incident. After the verdict, the charts continue, and notes mark what revealed the cause.
 
 import { html, mount } from "../../page/html.js";
+import { ETCD_CHARTS } from "../../views/metrics/charts.js";
 import { Dashboard } from "../../views/metrics/dashboard.js";
 import { relativeClock } from "../../views/metrics/numbers.js";
 import { Notes } from "../../views/figure/notes.js";
@@ -33,7 +34,8 @@ export function drawDashboard({ now_us, ...shown }) {
   let timer;
 
   /** @param {number} count */
-  const show = (count) => dashboard.show({ ...shown, notes: rings, samples: samples.slice(0, count), span, clock });
+  const show = (count) =>
+    dashboard.show({ charts: ETCD_CHARTS, ...shown, notes: rings, samples: samples.slice(0, count), span, clock });
   /** @param {number} count */
   function playFrom(count) {
     show(count);

@@ -7,7 +7,7 @@ import { t } from "../../words/translate.js";
  * @typedef {object} Chart
  * @property {string} name
  * @property {string} title
- * @property {string} source etcd's name for the metric
+ * @property {string} source etcd's name for the metric, or else Consul's
  * @property {string} meaning
  * @property {"ms"|"%"|""} [unit]
  * @property {number} [least] the lowest top of the scale, which keeps normal variation from looking like a fault
@@ -17,6 +17,7 @@ import { t } from "../../words/translate.js";
 
 /** The chart that shows states instead of values. */
 export const STATES = "leader";
+const CANDIDACIES = "candidacies";
 
 /**
  * The four metrics of the course come first.
@@ -38,10 +39,17 @@ export const CHARTS = [
     least: 50,
   },
   {
+    name: CANDIDACIES,
+    title: t("Elections started per second"),
+    source: "consul.raft.state.candidate",
+    meaning: t("How often the server became a candidate, whether or not it won."),
+    least: 2,
+  },
+  {
     name: "elections",
     title: t("Leader changes per second"),
     source: "etcd_server_leader_changes_seen_total",
-    meaning: t("The frequency of elections, as each server sees it. An election without a winner does not count."),
+    meaning: t("How often the server learned of a new leader. An election without a winner does not count."),
     least: 2,
   },
   {
@@ -106,6 +114,9 @@ export const CHARTS = [
     least: 2,
   },
 ];
+
+/** The charts for which etcd has a metric. */
+export const ETCD_CHARTS = CHARTS.filter(({ name }) => name !== CANDIDACIES);
 
 /**
  * The charts that only a real etcd has values for.

@@ -52,7 +52,7 @@ def test_a_verdict_has_its_question_and_the_right_answer_even_if_that_option_is_
             reader.press(wanted)
     verdict = lab.lesson.locator(".briefly")
     expect(verdict).to_be_visible()
-    expect(verdict).to_contain_text("What will the client get? No answer. You said: “The old value”.")
+    expect(verdict).to_contain_text("What will the client get? No answer. You said: “The new value”.")
 
 
 def test_a_committed_entry_is_filled_before_its_server_knows_and_says_so(page, server):

@@ -145,7 +145,7 @@ def test_on_a_phone_feedback_is_fully_visible(new_context: NewContext, server: S
     read_on(lab, steps=2)
     expect(lab.lesson.locator(".feedback")).to_be_in_viewport(ratio=1)
     lab.settle(lab.lesson)
-    expect(lab.lesson.get_by_text("You said: “As soon as one")).to_be_visible()
+    expect(lab.lesson.get_by_text("You said: “As soon as the four")).to_be_visible()
     reason, end = (lab.lesson.locator(part).bounding_box() for part in (".feedback", ".reveal"))
     assert end["y"] >= reason["y"] + reason["height"]
 

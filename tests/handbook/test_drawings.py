@@ -9,7 +9,7 @@ import pytest
 from app.common.data import data_folder
 from app.learning.handbook.drawings import DRAWINGS, judge_endings
 
-COMMON = (1, 1)
+COMMON = (1,)
 
 
 def grants_vote(voter_log, log):
@@ -17,7 +17,7 @@ def grants_vote(voter_log, log):
 
 
 def has_booking(log, booked):
-    return log[:3] == (*COMMON, booked)
+    return log[:3] == (*COMMON, booked, booked)
 
 
 def list_moves(servers, last_term, booked):
@@ -27,17 +27,17 @@ def list_moves(servers, last_term, booked):
             # A term may be skipped, because its election fails.
             for new in range(last_term + 1, 6):
                 yield ((new, log, True), (new, other_log, False), third), new
-        if leads and len(log) < 5 and (term != booked or len(log) == 2 or has_booking(log, booked)):
+        if leads and len(log) < 4 and (term != booked or log == COMMON or log[1] == booked):
             yield ((term, (*log, term), True), (other_term, other_log, _), third), last_term
         if leads and other_term <= term:
-            for sent in (log[:length] for length in range(2, len(log) + 1)):
+            for sent in (log[:length] for length in range(1, len(log) + 1)):
                 merged = other_log if other_log[: len(sent)] == sent else sent
                 yield ((term, log, True), (term, merged, False), third), last_term
 
 
 def enumerate_outcomes(booked):
     """Return what a candidate for term 6 can come to, by the end of its log, once term 4 has counted the booking."""
-    start = (((1, COMMON, False),) * 3, 1, False)
+    start = (((1, COMMON, False), (1, COMMON, False), (1, COMMON, True)), 1, False)
     seen, waiting, outcomes = {start}, [start], defaultdict(set)
     while waiting:
         servers, last_term, is_counted = waiting.pop()
@@ -60,11 +60,13 @@ def enumerate_outcomes(booked):
 def test_the_grid_agrees_with_an_enumeration(booked, losing_terms):
     found = enumerate_outcomes(booked)
     endings = judge_endings(booked)
-    assert len(endings) == 20
+    assert len(endings) == 15
     for ending in endings:
         outcomes = found[ending["last_term"], ending["length"]] or {"impossible"}
         assert outcomes == {ending["outcome"]} or ending["outcome"] == "lost" in outcomes, ending
     assert {ending["last_term"] for ending in endings if ending["outcome"] == "lost"} == losing_terms
+    refused = {(ending["last_term"], ending["length"]) for ending in endings if ending["outcome"] == "refused"}
+    assert (booked, 2) in refused, "some log must be refused only for being shorter"
 
 
 def test_the_browser_knows_every_drawing():

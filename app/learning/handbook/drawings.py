@@ -18,9 +18,8 @@ from raft_core.node import Durable, Node
 from raft_core.rules import RAFT
 from raft_core.snapshot import Snapshot
 
-COMMON_ENTRIES: Final = (1, 1)
-"""The terms of the entries with which every log begins. The booking is the next entry."""
-MAX_ENTRIES: Final = 5
+LENGTHS: Final = (2, 3, 4)
+"""A candidate's log is shorter than the voter's, as long, or longer."""
 COUNTING_TERM: Final = 4
 """The term whose leader finds the booking on a majority."""
 WINNING_TERM: Final = 6
@@ -50,24 +49,33 @@ def judge_endings(booking_term: int) -> list[CandidateEnding]:
     return [
         _judge(last_term, length, [log for log in logs if (log[-1], len(log)) == (last_term, length)], booking_term)
         for last_term in range(WINNING_TERM - 1, 0, -1)
-        for length in range(len(COMMON_ENTRIES), MAX_ENTRIES + 1)
+        for length in LENGTHS
     ]
+
+
+def _voter_log(booking_term: int) -> tuple[int, ...]:
+    """Return the terms of a log that ends with the booking, which refuses the fewest candidates.
+
+    Another entry from the booking's term comes before it, so that a log can end in that term and still lack it.
+    """
+    return 1, booking_term, booking_term
 
 
 def _possible_logs(booking_term: int) -> Iterator[tuple[int, ...]]:
     """Yield the logs that can exist as long as no leader since `COUNTING_TERM` has lacked the booking."""
-    for count in range(MAX_ENTRIES - len(COMMON_ENTRIES) + 1):
-        for terms in combinations_with_replacement(range(2, WINNING_TERM), count):
-            follows_booking = any(term == booking_term or term >= COUNTING_TERM for term in terms)
-            if not follows_booking or terms[0] == booking_term:
-                yield COMMON_ENTRIES + terms
+    voter_log = _voter_log(booking_term)
+    for length in LENGTHS:
+        for terms in combinations_with_replacement(range(1, WINNING_TERM), length - 1):
+            log = (1, *terms)
+            is_from_before = log[-1] < COUNTING_TERM and (booking_term not in log or log[1] == booking_term)
+            if is_from_before or log[: len(voter_log)] == voter_log[:length]:
+                yield log
 
 
 def _judge(last_term: int, length: int, logs: list[tuple[int, ...]], booking_term: int) -> CandidateEnding:
     if not logs:
         return CandidateEnding(last_term=last_term, length=length, outcome="impossible", example=())
-    # A voter whose log ends with the booking refuses the fewest candidates.
-    voter_log = (*COMMON_ENTRIES, booking_term)
+    voter_log = _voter_log(booking_term)
     lacking = [log for log in logs if log[: len(voter_log)] != voter_log]
     example = min(lacking or logs, key=lambda log: len(set(log)))
     if not _grants_vote(voter_log, last_term, length):
@@ -94,6 +102,7 @@ DRAWINGS: Final = {
         Drawing("flp-pause"),
         Drawing("flp-forever"),
         Drawing("entry-history"),
+        Drawing("consistency-check"),
         Drawing("shared-voter"),
         Drawing("winner-log", {COUNTING_TERM: _ENDINGS[COUNTING_TERM]}),
         Drawing("figure-8"),

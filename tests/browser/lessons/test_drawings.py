@@ -40,8 +40,20 @@ def test_only_a_booking_of_an_earlier_term_can_be_lost(new_context, server):
     expect(history.get_by_role("status")).to_contain_text("is on S3, S5.")
     expect(history.locator(".entry")).to_have_count(8)
 
+    check = find("consistency-check")
+    expect(check.get_by_role("status")).to_contain_text("S3 refuses.")
+    check.get_by_role("radio", name="Send entry 4").click()
+    expect(check.get_by_role("status")).to_contain_text("S3 accepts and replaces")
+    expect(check.get_by_role("row", name="S3 after").locator(".tile")).to_have_text(["1", "1", "2", "2"])
+
+    figure_8 = find("figure-8")
+    for name in ("Continue", "Continue", "Let S1 copy its new entry first"):
+        figure_8.get_by_role("button", name=name).click()
+    expect(figure_8.locator("li:visible")).to_contain_text("That entry is committed")
+    expect(figure_8.get_by_role("button", name="Start again")).to_be_focused()
+
     page.emulate_media(media="print")
-    expect(earlier.locator(".outcome:visible")).to_have_count(20)
+    expect(earlier.locator(".outcome:visible")).to_have_count(15)
     expect(find("figure-8").locator("svg:visible")).to_have_count(5)
 
 

@@ -1,5 +1,6 @@
 // The drawings of the chapters' arguments, by the names that `app/learning/handbook/drawings.py` lists.
 
+import { createConsistencyCheck } from "./consistency_check.js";
 import { createEntryHistory } from "./entry_history.js";
 import { createFigure8 } from "./figure_8.js";
 import { createFlpStart } from "./flp_start.js";
@@ -18,6 +19,7 @@ const DRAWINGS = {
   "flp-pause": createFlpPause,
   "flp-forever": createFlpForever,
   "entry-history": createEntryHistory,
+  "consistency-check": createConsistencyCheck,
   "shared-voter": createSharedVoter,
   "winner-log": createWinnerLog,
   "figure-8": createFigure8,

@@ -67,6 +67,7 @@ export function createFigure8(root) {
       says: t(
         "(c) S5 crashes. S1 restarts, wins term 4, appends a new entry, and copies the booking to S3. The booking is on a majority, but S2 and S3 still end in term 2.",
       ),
+      choices: [{ says: t("Crash S1 now"), to: 3 }, { says: t("Let S1 copy its new entry first"), to: 4 }],
     },
     {
       picture: drawColumns(4),

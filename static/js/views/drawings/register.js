@@ -5,14 +5,14 @@ import { picture, twoMajorities } from "./shapes.js";
 import { showStages } from "./stages.js";
 
 /**
- * @param {number[]} versions each server's version. Client 1 writes version 1, and client 2 version 2.
+ * @param {number[]} writers the client whose name each server has, or 0. Both clients write version 1.
  * @param {string} upper what the first client does
  * @param {string} [lower] what the second client does
  */
-function drawRegister(versions, upper, lower) {
-  const servers = versions.map((version) => ({
-    lines: [version ? `c${version}` : tc("drawing", "free"), t("version {version}", { version })],
-    look: [null, "key-a", "key-b"][version],
+function drawRegister(writers, upper, lower) {
+  const servers = writers.map((writer) => ({
+    lines: [writer ? `c${writer}` : tc("drawing", "free"), t("version {version}", { version: writer ? 1 : 0 })],
+    look: [null, "key-a", "key-b"][writer],
   }));
   return picture(
     124,
@@ -23,6 +23,7 @@ function drawRegister(versions, upper, lower) {
 /** @param {HTMLElement} root */
 export function createRegister(root) {
   const reads = (/** @type {string} */ client) => t("{client} reads: free", { client });
+  const asks = (/** @type {string} */ client) => t("{client} sees version 0", { client });
   const writes = (/** @type {string} */ client) => t("{client} writes its name", { client });
   showStages(root, t("Two observers book one pass"), [
     {
@@ -34,13 +35,17 @@ export function createRegister(root) {
       says: t("So does c2. The two majorities share S3, but c1 has not written anything yet."),
     },
     {
-      picture: drawRegister([1, 1, 1, 0, 0], writes("c1"), reads("c2")),
+      picture: drawRegister([0, 0, 0, 0, 0], asks("c1"), asks("c2")),
+      says: t("Each begins its write by asking a majority for their versions. Both see version 0, so both choose 1."),
+    },
+    {
+      picture: drawRegister([1, 1, 1, 0, 0], writes("c1"), asks("c2")),
       says: t("c1 stores its name on a majority, with version 1. It believes that it has booked the pass."),
     },
     {
       picture: drawRegister([1, 1, 2, 2, 2], writes("c1"), writes("c2")),
       says: t(
-        "c2 learns of version 1 from S3, and stores its name with version 2. A write never asks whether the pass is still free.",
+        "c2 stores its name with version 1 too, and its name wins the tie at S3. Neither client has seen any sign of the other.",
       ),
       verdict: t("Every read and write was correct, and both believe that the pass is theirs."),
       tone: "bad",

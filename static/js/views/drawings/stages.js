@@ -10,6 +10,7 @@ import { t, tc } from "../../words/translate.js";
  * @property {string} says
  * @property {string} [verdict] a conclusion, which is shown in bold
  * @property {"good"|"bad"} [tone] the colour of the verdict
+ * @property {{says: string, to: number}[]} [choices] what the reader may let happen next, and the stage that shows it
  */
 
 /**
@@ -28,13 +29,22 @@ export function showStages(root, title, stages) {
     draw();
   }
 
+  /** @param {NonNullable<Stage["choices"]>[number]} choice */
+  const choiceButton = ({ says, to }) =>
+    button(says, () => {
+      goTo(to);
+      // The pressed button is hidden with its stage.
+      /** @type {HTMLElement} */ (root.querySelector(".drawing-controls > .btn:last-of-type")).focus();
+    });
+
   function draw() {
     const isLast = shown === stages.length - 1;
-    const items = stages.map(({ picture, says, verdict, tone }, at) =>
+    const items = stages.map(({ picture, says, verdict, tone, choices }, at) =>
       html`
         <li class="${classes(at === shown && "shown")}">
           ${picture}
-          <p>${says}${verdict && html`${" "}<b class="${classes("verdict", tone)}">${verdict}</b>`}</p>
+          <p>${says}${verdict && html`${" "}<b class="${classes("verdict", tone)}">${verdict}</b>`}
+            ${choices && html`<span class="drawing-choices screen-only">${choices.map(choiceButton)}</span>`}</p>
         </li>
       `
     );

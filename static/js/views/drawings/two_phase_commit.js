@@ -45,14 +45,20 @@ export function createTwoPhaseCommit(root) {
       says: t("Both archives answer yes. They have promised to obey the decision, and keep the pass locked."),
     },
     {
+      picture: picture(HEIGHT, [drawCoordinator(t("disk: commit or abort?"), true), drawArchives(locked)]),
+      says: t("The coordinator falls silent. You run the archives. What do you do?"),
+      choices: [t("Abort the booking"), t("Commit the booking"), t("Keep waiting")].map((says, at) => ({
+        says,
+        to: at + 2,
+      })),
+    },
+    {
       picture: picture(HEIGHT, [drawCoordinator(commit, true), drawArchives(t("aborts on its own"), "wrong")]),
-      says: t(
-        "The coordinator falls silent. May the archives abort? It may have written “commit”, and told the observer so.",
-      ),
+      says: t("Aborting isn't safe. The coordinator may have written “commit” and told the observer so."),
     },
     {
       picture: picture(HEIGHT, [drawCoordinator(abort, true), drawArchives(t("commits on its own"), "wrong")]),
-      says: t("May they commit? It may have tired of waiting for one answer, and written “abort”."),
+      says: t("Committing isn't safe. The coordinator may have tired of waiting for one answer and written “abort”."),
     },
     {
       picture: picture(HEIGHT, [

@@ -40,19 +40,16 @@ const whyLeaderHadIt = (term) =>
  * @param {number} booked the booking's term
  * @returns {[string[], string]}
  */
-function explain({ last_term: term, length, outcome }, booked) {
+function explain({ last_term: term, outcome }, booked) {
   const values = { term, booked };
   if (outcome === "impossible") {
-    const reasons = term === 1 || length < BOOKING_INDEX
-      ? [t("In this example, entries 1 and 2 are from term 1, and no others are.")]
-      : [whyLeaderHadIt(term), t("Its own entries therefore begin after index 3.")];
-    return [reasons, t("No such log exists.")];
+    return [[whyLeaderHadIt(term), t("Its own entries therefore begin after index 3.")], t("No such log exists.")];
   }
   if (outcome === "refused") {
-    return [
-      [t("Its last term, {term}, is lower than the voter's, {booked}, and its length does not matter then.", values)],
-      t("The voter says no, so this is not the winner."),
-    ];
+    const reason = term === booked
+      ? t("It ends in the same term as the voter's log, but it's shorter.")
+      : t("Its last term, {term}, is lower than the voter's, {booked}, and its length does not matter then.", values);
+    return [[reason], t("The voter says no, so this is not the winner.")];
   }
   if (outcome === "lost") {
     return [
@@ -66,7 +63,7 @@ function explain({ last_term: term, length, outcome }, booked) {
   const reasons = term === booked
     ? [
       t(
-        "Same last term, and at least as long. Term {term} had one leader, which only appended, so both logs are beginnings of its log. The longer one contains the other.",
+        "Same last term, and at least as long. Term {term} had one leader, which only appended, so both logs are prefixes of its log. The longer one contains the other.",
         values,
       ),
     ]
@@ -102,7 +99,7 @@ function drawLog(name, key, terms, booked) {
 
 /** @param {Ending|undefined} ending */
 function listTerms(ending) {
-  if (!ending) return [1, 1, null];
+  if (!ending) return [1, null, null];
   return ending.example.length > 0 ? ending.example : [...Array(ending.length - 1).fill(null), ending.last_term];
 }
 
@@ -214,7 +211,7 @@ export function createWinnerLog(root) {
         ${bookingTerms.length > 1 && drawSwitch()}
         <div class="drawing-pair winner-log">
           <div>
-            ${drawLog(t("Voter"), "voter", [1, 1, booked], booked)}
+            ${drawLog(t("Voter"), "voter", [1, booked, booked], booked)}
             ${drawLog(t("Winner"), "winner", listTerms(ending), booked)}
           </div>
           ${drawGrid(endings)}

@@ -472,6 +472,18 @@ questions:
     - we lost quorum while replacing a broken member
     - the address or hostname of a node changed
     - procedure for replacing a dead member
+  second-entry:
+    - why write a separate C_new entry once C_old,new is committed
+    - why does a joint configuration change take two log entries
+    - when can the old servers be shut down after a reconfiguration
+  change-interrupted:
+    - a server with only the old configuration wins during joint consensus
+    - is a configuration change rolled back or resumed after a leader change
+    - the new members disappeared after a failover
+  match-and-next:
+    - the difference between nextIndex and matchIndex
+    - why keep both nextIndex and matchIndex
+    - can matchIndex be derived from nextIndex
   change-refused:
     - cannot add or remove a member, because a configuration change is pending or in progress
     - why is only one membership change allowed at a time

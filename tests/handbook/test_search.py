@@ -47,6 +47,9 @@ ONCE_MISSED = {
 SHORT_ANSWERS = {
     "does a voter compare logs": "longest-log",
     "how long is a lease": "leases",
+    "why does the leader need to write a separate C_new entry once C_old,new is committed": "second-entry",
+    "leader crashes during joint consensus and a server with only the old configuration wins": "change-interrupted",
+    "is matchIndex always nextIndex minus 1": "match-and-next",
 }
 """Queries whose words a long section of a chapter repeats more often than the page that answers them."""
 

@@ -42,11 +42,11 @@ Deno.test("the charts end at the furthest sample, unless the playhead has left t
   assert.equal(visibleRange(history.taken, 0, 300).end, 0);
 });
 
-Deno.test("a line has a gap without a value, which a sparse line bridges while its server answers", () => {
+Deno.test("a line has a gap without a value, in which a sparse line keeps its value while its server answers", () => {
   const samples = samplesOf([0, null, 10, "silent", 5]);
   const path = (/** @type {string} */ name) => pathOf(lineOf(chart[name], samples, "S1"), { from_us: 0, to_us: 4 }, 10);
   assert.equal(path("latency"), "M0,100h0M50,0h0M100,50h0");
-  assert.equal(path("disk"), "M0,100L50,0h0M100,50h0");
+  assert.equal(path("disk"), "M0,100L25,100L50,0h0M100,50h0");
   assert.deepEqual(periodsOf(samples, "S1").map(Object.values), [[0, 2, "leader"], [2, 3, "silent"], [3, 4, "leader"]]);
 });
 

@@ -12,7 +12,7 @@ import { electionStory, initialState } from "./fixtures/cluster_story.js";
 /** @import { ClusterMenu, ViewModel } from "../../static/js/types/view.js" */
 
 /** @param {string[]} views */
-const layout = (views, more = {}) =>
+const layout = (views, more = {}, state = /** @type {any} */ (null)) =>
   layoutOf({
     needs: { step: "a", views, targets: [] },
     opened: [],
@@ -23,7 +23,7 @@ const layout = (views, more = {}) =>
     projector: false,
     recorded: null,
     ...more,
-  });
+  }, state);
 
 Deno.test("a step folds the panels that it does not need, unless the user has opened them", () => {
   assert.deepEqual(layout(["metrics", "spacetime"])?.folded, ["actions", "clients", "logs", "timeline"]);
@@ -47,6 +47,16 @@ Deno.test("the main panel is the first one that is more than a strip", () => {
   assert.equal(layout(["clients"])?.main, "stage");
   const { main, picture } = layout(["waterfall", "stage"]) ?? {};
   assert.deepEqual([main, picture], ["picture", "waterfall"]);
+});
+
+Deno.test("the cluster stands in for the waterfall until the first write has taken some time", () => {
+  const state = (/** @type {number} */ time_us) => ({
+    time_us,
+    servers: {},
+    clients: { c1: { operation: { invoked_at_us: 5 }, recent: [] } },
+  });
+  const mains = [5, 6].map((time_us) => layout(["waterfall", "stage"], {}, state(time_us))?.main);
+  assert.deepEqual(mains, ["stage", "picture"]);
 });
 
 Deno.test("a text points at the one or two servers that it names", () => {

@@ -95,6 +95,13 @@ def test_with_fast_clocks_only_the_shortened_lease_ends_before_the_promises(figu
     assert all(lease["until_ms"] < promise["until_ms"] < promise["lasts_ms"] for promise in promises)
 
 
+def test_a_lease_names_the_rate_that_its_clock_had_before_it_slowed(figures):
+    lease, *promises = figures["reading-without-the-log/slow-clock"]["live-lease"]["clocks"]
+    earlier, rest_ms = lease["earlier"], lease["until_ms"] - lease["earlier"]["until_ms"]
+    assert earlier["until_ms"] * earlier["rate"] + rest_ms * lease["rate"] / 100 == pytest.approx(lease["lasts_ms"])
+    assert not any("earlier" in promise for promise in promises)
+
+
 def by_target(bars):
     return {bar["target"]: bar for bar in bars}
 

@@ -95,8 +95,11 @@ function slideLayout(stepViews, evidence, opened) {
  */
 function isEmpty(view, state) {
   if (view === "live-lease") return Object.values(state.servers).every(({ term }) => term === 0);
+  // A write that has only just been sent has no bars either.
   return view === "waterfall" &&
-    foregroundClients(state).every(([, { operation, recent }]) => !operation && recent.length === 0);
+    foregroundClients(state).every(([, { operation, recent }]) =>
+      (!operation || operation.invoked_at_us === state.time_us) && recent.length === 0
+    );
 }
 
 /**

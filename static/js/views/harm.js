@@ -162,7 +162,7 @@ function culpritsOf(vm) {
   const culprits = vm.culprits?.length ? vm.culprits : vm.blamed ?? [];
   // Why needs only one of two appointed leaders to explain a harm, but both have skipped the election.
   const rivalry = isStepFigure(vm) && isLedByHand(vm.state) &&
-    shownViolations(vm).find(({ property }) => property === "election_safety");
+    vm.violations.findLast(({ property }) => property === "election_safety");
   return rivalry && rivalry.servers.includes(culprits[0]) ? rivalry.servers : culprits;
 }
 
@@ -176,15 +176,21 @@ function blameWording(vm, id) {
   return doubleVoters(vm).includes(id) ? t("voted twice") : t("caused this");
 }
 
+const MAX_BLAME_LABELS = 3;
+
 /**
  * Return the servers that get a red label, each with its wordings.
  * @param {ViewModel} vm
  * @returns {Record<string, string[]>}
  */
-export const wrongServers = (vm) => ({
-  ...harmedServers(vm),
-  ...Object.fromEntries(culpritsOf(vm).map((id) => [id, [blameWording(vm, id)]])),
-});
+export function wrongServers(vm) {
+  const culprits = culpritsOf(vm);
+  // In a crowded figure, one label stands for all the red rings.
+  const labels = culprits.length > MAX_BLAME_LABELS && isStepFigure(vm) && !isInventing(vm)
+    ? [[culprits[0], [t("all {n} broke the rule", { n: culprits.length }), t("broke the rule")]]]
+    : culprits.map((id) => [id, [blameWording(vm, id)]]);
+  return { ...harmedServers(vm), ...Object.fromEntries(labels) };
+}
 
 /**
  * Return the servers that get the red ring: those that Why blames. If it blames no changed rule, or may not answer yet,

@@ -62,3 +62,7 @@ def test_nobody_votes_where_a_person_names_the_leader(new_context, server, scena
     page.evaluate(COLLECT_VOTES)
     read_on(lab, steps=steps)
     assert page.evaluate("[...window.votes]") == []
+    if scenario == "the-november-storm":
+        # Both leaders were appointed, although Why needs only one of them to explain the harm.
+        lab.lesson.get_by_role("button", name="Back", exact=True).click()
+        expect(lab.stage.get_by_text("broke the rule")).to_have_count(2)

@@ -108,6 +108,7 @@ export class MetricsTab {
   #show(vm) {
     const setup = vm.dashboard;
     setData(document.body, "hidesFaults", setup?.hides.length ? "" : null);
+    setData(document.body, "showsRecording", setup?.samples ? "" : null);
     if (setup?.samples) {
       const { samples, charts } = setup;
       this.#dashboard.show({

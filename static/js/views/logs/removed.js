@@ -70,7 +70,7 @@ export const lastRemoved = (vm) => lastRemoval(vm)?.lost.at(-1)?.index ?? 0;
 function labelOf(id, servers, empty) {
   if (empty < 1) return t("{id} before", { id });
   return servers.length > empty + 1
-    ? t("{n} logs before", { n: servers.length })
+    ? t("was in {n} logs", { n: servers.length })
     : t("{id} before", { id: servers.join(" ") });
 }
 

@@ -45,14 +45,17 @@ export function lineOf({ name, isSparse }, samples, server) {
   /** @type {Point[][]} */
   const runs = [];
   let gap = Infinity;
-  for (const sample of samples) {
+  for (const [at, sample] of samples.entries()) {
     const value = valueAt(sample, server, name);
     if (value === undefined) {
       gap = isSparse && sample.servers[server]?.state !== "silent" ? gap + 1 : Infinity;
       continue;
     }
     if (gap > MAX_GAP) runs.push([]);
-    runs[runs.length - 1].push({ time_us: sample.time_us, value });
+    const run = runs[runs.length - 1];
+    // A slope across a gap would show a change before it was measured.
+    if (gap > 0 && run.length > 0) run.push({ time_us: samples[at - 1].time_us, value: run[run.length - 1].value });
+    run.push({ time_us: sample.time_us, value });
     gap = 0;
   }
   return { server, runs };

@@ -3,8 +3,12 @@
 /** @import { Step } from "../../generated/state.js" */
 
 /**
- * A clock's reading at a real time, and the real time of a reading. All are in milliseconds.
- * @typedef {{reading: (real_ms: number) => number, realTime: (reading_ms: number) => number}} ServerClock
+ * A clock's reading at a real time, and the real time of a reading. All are in milliseconds. Each of the `periods`
+ * begins with a change of the rate.
+ * @typedef {object} ServerClock
+ * @property {(real_ms: number) => number} reading
+ * @property {(reading_ms: number) => number} realTime
+ * @property {{real_ms: number, rate: number}[]} periods
  */
 
 /**
@@ -35,5 +39,5 @@ export function clockOf(id, steps, firstRate) {
       periods.push({ real_ms: time_us / 1000, reading_ms: reading(time_us / 1000), rate: event.percent / 100 });
     }
   }
-  return { reading, realTime };
+  return { reading, realTime, periods };
 }

@@ -4,9 +4,10 @@ import { html } from "../../page/html.js";
 import { t, tc } from "../../words/translate.js";
 
 /**
- * A `Clock` of raft_core/practice/leases.py. The first one is the leader's.
+ * A `Clock` of raft_core/practice/leases.py. The first one is the leader's. In a run, `earlier` is the rate
+ * before a change that falls within the bar.
  * @typedef {{server: string, rate: number, lasts_ms: number, round_trip_ms: number, from_ms: number|null,
- *   until_ms: number|null, ticks_ms: number[]}} Clock
+ *   until_ms: number|null, ticks_ms: number[], earlier?: {rate: number, until_ms: number}}} Clock
  * @typedef {{server: string, at_ms: number, says: string, isHarm: boolean}} Pin an event in a server's row
  */
 
@@ -46,7 +47,7 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control
    * @param {boolean} isLeader
    */
   function track(clock, isLeader) {
-    const { server, rate, lasts_ms, from_ms, until_ms, ticks_ms } = clock;
+    const { server, rate, lasts_ms, from_ms, until_ms, ticks_ms, earlier } = clock;
     if (from_ms === null || until_ms === null) return html`<p>${t("no promise to this leader is left")}</p>`;
     const own = pins.filter((each) => each.server === server);
     const isEarly = endsEarly(clock);
@@ -61,6 +62,8 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control
       isLeader
         ? t("lease: {seconds} s on its clock", { seconds: toSeconds(lasts_ms) })
         : t("promise: {seconds} s on its clock", { seconds: toSeconds(lasts_ms) }),
+      earlier &&
+      t("which ran at ×{rate} until {seconds} s", { rate: earlier.rate, seconds: toSeconds(earlier.until_ms) }),
       is_real_time && realTime,
       isEarly && rate <= 100 && !isOutlasting && tc("promise", "not renewed"),
     ].filter(

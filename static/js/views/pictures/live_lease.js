@@ -80,7 +80,11 @@ export function leaseClocks(run, state) {
     if (start_ms === null) return empty;
     const after = (/** @type {number} */ ms) => Math.max(0, clock.realTime(start_ms + ms) - origin_ms);
     const ticks_ms = Array.from({ length: Math.floor(lasts_ms / 1000) }, (_, i) => after((i + 1) * 1000));
-    return after(lasts_ms) > 0 ? { ...empty, from_ms: after(0), until_ms: after(lasts_ms), ticks_ms } : empty;
+    const [from_ms, until_ms] = [after(0), after(lasts_ms)];
+    const [before, last] = clock.periods.slice(-2);
+    const at_ms = last ? last.real_ms - origin_ms : 0;
+    const change = at_ms > from_ms && at_ms < until_ms && { earlier: { rate: before.rate, until_ms: at_ms } };
+    return until_ms > 0 ? { ...empty, from_ms, until_ms, ticks_ms, ...change } : empty;
   }
 
   const promises = Object.keys(state.servers).filter((other) => other !== id).map((other) => {

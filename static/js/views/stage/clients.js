@@ -8,6 +8,8 @@
 /** @import { Box, Point } from "./geometry.js" */
 
 import { svg } from "../../page/elements.js";
+import { outcomeOf } from "../../raft/outcomes.js";
+import { shownOutcomes } from "../harm.js";
 import { clientsOnShow } from "./client_model.js";
 import { routeWire } from "./client_route.js";
 import { crosses } from "./geometry.js";
@@ -39,6 +41,17 @@ function drawWire({ id, server, kind, isAnswered }, route, texts, scale, moves) 
     svg("path", { d: "M1,0l-10,-5v10z", transform: `translate(${end.x},${end.y}) rotate(${degrees}) scale(${scale})` }),
     dot,
   );
+}
+
+/**
+ * Return whether the client's figure lists a client's latest request. A wire without it would point at another one.
+ * @param {string} id
+ * @param {ViewModel} vm
+ * @param {State} state
+ */
+function isListed(id, vm, state) {
+  const { operation } = state.clients[id];
+  return !vm.lesson || !operation || shownOutcomes(vm, [outcomeOf(id, operation, state)]).length > 0;
 }
 
 export class Clients {
@@ -80,7 +93,9 @@ export class Clients {
     this.#ring = ring;
     // Each server has one wire, which shows its latest request.
     const latest = new Map(
-      clientsOnShow(vm, state).filter(({ kind }) => kind !== "unk").map((one) => [one.server, one]),
+      clientsOnShow(vm, state).filter(({ id, kind }) => kind !== "unk" && isListed(id, vm, state)).map((
+        one,
+      ) => [one.server, one]),
     );
     const wanted = new Map([...latest.values()].map((client) => [JSON.stringify(client), client]));
     for (const [key, wire] of this.#wires) {

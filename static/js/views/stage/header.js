@@ -46,8 +46,9 @@ function ruleChip(name, vm, send) {
  * @param {Send} send
  */
 function ruleChips(vm, variants, send) {
-  // The title of a harmless variant says how Raft works here, which an open question may ask.
-  const isShown = (/** @type {string} */ name) => !isAsking(vm) || knownVariant(name)?.violates.length !== 0;
+  // The title of a harmless variant says how Raft works here, which a lesson may not have taught yet, or may ask.
+  const hidesHarmless = isAsking(vm) || (vm.lesson !== null && !vm.full);
+  const isShown = (/** @type {string} */ name) => !hidesHarmless || knownVariant(name)?.violates.length !== 0;
   if (!isBeginner(vm)) return variants.filter(isShown).map((name) => ruleChip(name, vm, send));
   if (!isStepFigure(vm)) return [];
   if (vm.rule) return [html`<li class="chip fault">${icon("scissors")}<span>${vm.rule}</span></li>`];

@@ -83,7 +83,10 @@ function slideBody({ text, code, prompt, options = [], others = [], rule, split,
  */
 function versionsOf(content) {
   const { text, prompt, heading, explanation, conclusion, isAtFigure } = content;
-  if (isAtFigure && conclusion) return [{ ...content, prompt: "", heading: "", explanation: null }];
+  if (isAtFigure && conclusion) {
+    // An answer such as "0 servers" means nothing without its question.
+    return [prompt, ""].map((shown) => ({ ...content, prompt: shown, heading: "", explanation: null }));
+  }
   if (!heading && !explanation) return text && prompt ? [content, { ...content, text: "" }] : [content];
   // The class has just read the question, and a conclusion is written to be read without the explanation.
   const versions = [content, { ...content, prompt: "" }];

@@ -25,6 +25,7 @@ from tests.browser.windows import window_faults
 JARGON: Final = re.compile(r"commit|vote|elect|majority", re.IGNORECASE)
 DRAWN_TEXT: Final = """(stage) => [...stage.querySelectorAll("#headline > *, text")]
   .filter((node) => node.checkVisibility()).map((node) => node.textContent).join(" ")"""
+STARTS_BY_ITSELF: Final = re.compile(r' data-do="[^"]*" data-by-itself')
 VERDICTS: Final = {True: "You were right", False: "It went differently"}
 
 
@@ -55,7 +56,7 @@ class Walk:
             self._weigh()
             self._checker.begin_step(step, read_screen(self.page))
             # Such a step starts by itself.
-            if step.begins_us is None:
+            if step.begins_us is None and not STARTS_BY_ITSELF.match(step.html.partition('class="act"')[2]):
                 self._check_page("start")
             self._play(step)
             self._expect(**self._done(), figure=step.figure is not None)
@@ -93,6 +94,8 @@ class Walk:
                 assert step.question is not None
                 self._answer(step.question)
                 continue
+            if wanted == "action" and "data-by-itself" in step.html:
+                assert f'data-by-itself="">{self.lab.next_action.inner_text().strip()}<' not in step.html
             if wanted == "resume":
                 self._expect(**self._verdict())
             self._reader.press(wanted)

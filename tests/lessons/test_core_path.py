@@ -82,6 +82,14 @@ def test_the_core_path_takes_just_under_three_hours():
     assert sum(len(scenario.steps) for scenario in CORE) <= 105
 
 
+def test_the_learner_presses_at_most_two_thirds_of_the_prescribed_buttons():
+    steps = [step for scenario in CORE for step in scenario.steps if not step.solution and step.begins_us != 0]
+    assert 3 * sum(step.html.count("data-by-itself") for step in steps) >= sum(len(step.acts) for step in steps)
+    # A step that needed nothing from the learner would be over before it is read.
+    idle = [step for step in steps if step.question is None and step.html.count("data-by-itself") == len(step.acts) > 0]
+    assert idle == []
+
+
 def test_the_core_path_covers_the_six_outcomes():
     assert {outcome for scenario in CORE for outcome in scenario.outcomes} == set(OUTCOMES)
 

@@ -16,10 +16,11 @@ from tests.lessons.samples import SCENARIO, replaced, write_lesson
 SCENARIOS = {scenario.id: scenario for lesson in built_in_lessons().working for scenario in lesson.scenarios}
 
 
-def test_an_action_by_hand_is_the_same_script_with_a_mark():
-    text = "[Crash it]{by hand: crash S1; play 1s}"
+@pytest.mark.parametrize("how", ["hand", "itself"])
+def test_an_action_by_hand_or_by_itself_is_the_same_script_with_a_mark(how):
+    text = f"[Crash it]{{by {how}: crash S1; play 1s}}"
     assert acts_in(text) == ("crash S1; play 1s",)
-    assert "data-by-hand" in html_of(text)
+    assert f"data-by-{how}" in html_of(text)
 
 
 def test_a_solution_needs_actions(tmp_path):

@@ -38,7 +38,7 @@ def test_built_in_translation_changes_only_the_wording(lesson_id):
 
 
 def scripts_of(step):
-    return re.findall(r'data-do="[^"]*"(?: data-by-hand)?', step.html + step.solution + "".join(step.hints))
+    return re.findall(r'data-do="[^"]*"(?: data-by-\w+)?', step.html + step.solution + "".join(step.hints))
 
 
 def translate(folder, text):

@@ -17,10 +17,10 @@ from markdown_it.token import Token
 
 from app.learning.lessons.citations import CITATION
 
-ACT: Final = re.compile(r"\[(?P<says>[^\[\]]+)\]\{(?P<by_hand>by hand:\s*)?(?P<does>(?:[^{}]|\{[^{}]*\})+)\}")
+ACT: Final = re.compile(r"\[(?P<says>[^\[\]]+)\]\{(?:by (?P<by>hand|itself):\s*)?(?P<does>(?:[^{}]|\{[^{}]*\})+)\}")
 """Matches an action: its button label and its script (see `app.learning.lessons.acts`).
 
-With `by hand:`, the lab asks for the gestures that the script starts with.
+With `by hand:`, the lab asks for the gestures that the script starts with. With `by itself:`, it presses the button.
 """
 _SERVER: Final = re.compile(r"\bS[1-9]\b")
 _TAG: Final = re.compile(r"<[^>]*>")
@@ -47,8 +47,8 @@ def _act(state: StateInline, silent: bool) -> bool:
     if not silent:
         opening = state.push("act_open", "span", 1)
         opening.attrs = {"class": "act", "data-do": " ".join(found["does"].split())}
-        if found["by_hand"]:
-            opening.attrs["data-by-hand"] = ""
+        if found["by"]:
+            opening.attrs[f"data-by-{found['by']}"] = ""
         state.push("act_text", "", 0).content = " ".join(found["says"].split())
         state.push("act_close", "span", -1)
     state.pos = found.end()

@@ -7,7 +7,7 @@ import { firstMissing, splitAction } from "./gestures.js";
 
 /** @import { Send, ViewModel } from "../../types/view.js" */
 
-/** @typedef {ReturnType<typeof createActButton> & {id: string}} Act */
+/** @typedef {ReturnType<typeof createActButton> & {id: string, isByItself: boolean}} Act */
 
 export class LessonActs {
   /** @type {Act[]} the actions in the step's text, in order, excluding those in hints */
@@ -30,6 +30,11 @@ export class LessonActs {
    * @type {"wanted"|"started"|null}
    */
   #automatic = null;
+  /**
+   * Whether the actions that only set the scene start by themselves. They wait for the learner to turn to the step, to
+   * press a button or to be asked its question. After a reload, the lab may not know yet which of them are done.
+   */
+  #setsScene = false;
   /** In a lecture, the presenter starts every action, except for one that only fills the charts. */
   #isPresented = false;
   /**
@@ -113,8 +118,14 @@ export class LessonActs {
     this.#acts = [...text.querySelectorAll("span.act")].map((place, number) =>
       this.#createButton(place, step, `${step}/${number}`)
     );
+    this.#setsScene = false;
     this.#automatic = begins_ms === 0 ? "wanted" : null;
     if (begins_ms) setTimeout(() => this.#autoStart(), begins_ms);
+  }
+
+  /** Let the actions that only set the scene start, because the learner has just come from the step before. */
+  setScene() {
+    this.#setsScene = true;
   }
 
   /** Press the first button for learners who have not found it, so that they see what it does. */
@@ -133,6 +144,14 @@ export class LessonActs {
     const isOnce = this.#isPresented;
     if (this.#automatic === "wanted" && state && (isOnce || edge.position === 0)) this.#automatic = "started";
     if (this.#automatic !== "started" || !act || this.#pressed.has(act.id) || (isOnce && act !== this.#acts[0])) return;
+    this.#start(act, isOnce);
+  }
+
+  /**
+   * @param {Act} act
+   * @param {boolean} [isOnce]
+   */
+  #start(act, isOnce) {
     this.#markSent(act);
     // Actions must not be sent in the middle of drawing.
     queueMicrotask(() => this.send({ type: "act", text: act.does, step: act.id.split("/")[0], id: act.id, isOnce }));
@@ -173,7 +192,11 @@ export class LessonActs {
       }
     };
     /** @type {Act} */
-    const act = { id, ...createActButton(place, id !== "" && place.hasAttribute("data-by-hand"), click) };
+    const act = {
+      id,
+      isByItself: place.hasAttribute("data-by-itself"),
+      ...createActButton(place, id !== "" && place.hasAttribute("data-by-hand"), click),
+    };
     return act;
   }
 
@@ -184,6 +207,7 @@ export class LessonActs {
   #markSent({ id, button, draw }) {
     if (button === this.ready) draw({ state: "sent" });
     this.#pressed.add(id);
+    this.#setsScene = true;
     this.#awaited = null;
     this.#pending = true;
     this.#sent = button;
@@ -248,6 +272,12 @@ export class LessonActs {
   /** Whether any action is done. */
   get begun() {
     return this.#acts.some(({ id }) => this.#acted?.has(id));
+  }
+
+  /** Whether nothing but the lab's own presses has happened in the step, so that the learner may still be reading. */
+  get isSettingScene() {
+    const isOwn = (/** @type {Act} */ { id, isByItself }) => !isByItself && this.#acted?.has(id);
+    return this.#setsScene && !this.#isPresented && !this.#acts.some(isOwn);
   }
 
   /** Whether a beginner has started the actions but not finished them. The step's conclusion depends on all of them. */
@@ -332,6 +362,10 @@ export class LessonActs {
     this.#nextButton = mayAct ? this.#acts[next]?.button ?? null : null;
     const isReady = mayAct && !waits && !pending && resumes < 0;
     if (isReady && open) this.#pressAutomatically(this.#acts[next], vm);
+    this.#setsScene ||= Boolean(held);
+    const due = isReady && this.#setsScene && !this.#isPresented ? this.#acts[next] : undefined;
+    // An action that was refused or undone is left to the learner.
+    if (due?.isByItself && !this.#pressed.has(due.id)) this.#start(due);
     const gesture = this.#awaitGestures(this.#acts[next], vm, isReady);
     const before = this.#ready;
     this.#ready = null;

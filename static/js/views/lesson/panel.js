@@ -105,6 +105,8 @@ export function createLessonPanel(root, draw, send, read) {
     shownStep = `${path}/${step.id}`;
     // A step that starts by itself must wait, if another one is about to be opened.
     if (isNew) beginStep(requested ? { ...step, begins_ms: null } : step, vm.recorded ? null : path, vm);
+    const isOpened = vm.opening?.number !== status?.vm.opening?.number;
+    if (isNew && status?.vm.judged && bookmark.farthest > status.farthest && !isOpened) acts.setScene();
     if (recall.take(step, scenario, vm)) acts.recall(step.id, vm.branch);
 
     const [goals, question] = [goalsOf(step, vm), questionOf(step, vm)];
@@ -118,7 +120,7 @@ export function createLessonPanel(root, draw, send, read) {
     const before = status;
     status = statusOf({ vm, lesson, scenario }, bookmark, acts, conclusions, interventions.sync(vm.branch, vm.steps));
     // Until the first action, the learner is still reading.
-    questionBox.update(status, isNew || !status.hasBegun, acts.pressed);
+    questionBox.update(status, isNew || !status.hasBegun || acts.isSettingScene, acts.pressed);
     const isNewlyDisturbed = disturbance.update(status);
     for (const { id, met } of goals) if (!met) unmet.add(id);
     showsReason &&= before?.at === status.at && blockingReason(status, acts) !== "";
@@ -236,7 +238,7 @@ export function createLessonPanel(root, draw, send, read) {
    */
   function scrollToNews(before, isNewlyDisturbed, nextAction) {
     const { vm, showsConclusion } = status;
-    const news = showsConclusion ? !before.showsConclusion && text.conclusion : nextAction;
+    const news = showsConclusion ? !before.showsConclusion && text.conclusion : !acts.isSettingScene && nextAction;
     if (isNewlyDisturbed) bringIntoView(body.querySelector(".disturbed"), vm.calm);
     else if (news) bringIntoView(questionBox.newVerdict ?? news, vm.calm, news);
   }

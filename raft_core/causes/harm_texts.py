@@ -107,7 +107,8 @@ class Outcomes(Texts):
     other_write = Text("In that run, {facts}.")
     restored_earlier = Text("The changed rule had also gone wrong earlier, so this run uses Raft's from {time} on.")
     unsafe = Text("Safety is broken in that run too: {finding}")
-    impossible = Text("These later actions are no longer possible: {actions}.")
+    impossible = Text("This later action is no longer possible: {action}")
+    several_impossible = Text("This later action and {count} more are no longer possible: {action}")
 
 
 class Upheld(Texts):

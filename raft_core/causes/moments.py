@@ -61,7 +61,7 @@ def action_at(history: History, position: int, *servers: ServerId) -> CausalMome
     ends = Counter(server for link in links for server in (link.source, link.target))
     servers = servers or tuple(filter(None, [step.cause.server]))
     shown = tuple(dict.fromkeys([*(server for server, _ in ends.most_common()), *servers]))
-    says = _describe_action(step)
+    says = describe_action(step)
     return CausalMoment(position, step.time_us, "action", says, shown, directive=step.cause.directive)
 
 
@@ -110,7 +110,8 @@ def describe_rule_change(step: Step) -> Phrase | None:
     return Moments.rule_changed(name_variants(names)) if names else Moments.rules_restored()
 
 
-def _describe_action(step: Step) -> Phrase:
+def describe_action(step: Step) -> Phrase:
+    """Describe the action that caused a step, in words and not as a line of script."""
     match action := step.cause.intervention:
         case ChangeDisk():
             return Moments.disk_speed(server=server_name(action.server), time=format_range(action.fsync))
@@ -129,4 +130,8 @@ def _describe_action(step: Step) -> Phrase:
     event = find_event(step, ClientInvoked) or main_event(step.events)
     if step.cause.timer == "heartbeat":
         return Moments.heartbeat_by_hand(server_name(step.cause.server))
-    return describe_links(step) or describe_rule_change(step) or (tell(event) if event else None) or Moments.by_hand()
+    if event is None and step.cause.flight is not None:
+        message = step.cause.flight.message
+        return Moments.delivered(source=server_name(message.source), target=server_name(message.target))
+    says = describe_links(step) or describe_rule_change(step) or (tell(event) if event else None)
+    return says or Moments.no_change()

@@ -26,8 +26,8 @@ MAX_EXTRA_STEPS: Final = 2_000
 class OtherRun:
     """A fork at a position, in a copy of the session, so that it counts towards none of a room's limits.
 
-    `later` are the actions to repeat. Those that are then refused are listed in `impossible`, and
-    the rules that refused them in `refusals`.
+    `later` are the actions to repeat. `impossible` has the positions of those that are then refused, and `refusals`
+    the rules that refused them.
     """
 
     def __init__(self, original: Run, position: int, later: list[Recorded]) -> None:
@@ -36,7 +36,7 @@ class OtherRun:
         session.plan(branch, [], "")
         self.original = original
         self.run = Run(session, branch, original.status.fork(session.world(branch)))
-        self.impossible: list[str] = []
+        self.impossible: list[int] = []
         self.refusals: frozenset[str] = frozenset()
         self.fork_position = position
         self._later = later
@@ -105,6 +105,10 @@ class OtherRun:
         """Return what has become of one of the original's requests, or None if it was not sent."""
         return self._requests.get((command.client_id, self.match(command).serial_number)) if command else None
 
+    def list_requests(self) -> list[Operation]:
+        """Return this run's requests, from those that were recent at its fork on."""
+        return list(self._requests.values())
+
     def _repeat_next(self) -> Iterator[Step]:
         record = self._later.pop(0)
         yield from self._advance_to(record)
@@ -116,7 +120,9 @@ class OtherRun:
             return
         step = self._intervene(record.intervention)
         self._match_request(record, step)
-        if step is not None:
+        if step is None:
+            self.impossible.append(record.position)
+        else:
             yield step
 
     def _advance(self, until_us: int) -> Iterator[Step]:
@@ -150,7 +156,6 @@ class OtherRun:
         step = self.run.session.intervene(self.run.branch, action)
         if isinstance(step, Step):
             return self._add(step)
-        self.impossible.append(action.directive)
         self.refusals |= {step.rule}
         return None
 

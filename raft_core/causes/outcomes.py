@@ -8,6 +8,7 @@ from raft_core.causes.harm_texts import Outcomes, Upheld
 from raft_core.causes.harms import LOST, is_doomed, list_unsafe
 from raft_core.causes.history import leads
 from raft_core.causes.model import Harm, WhyAnswer
+from raft_core.causes.moments import describe_action
 from raft_core.causes.other_run import OtherRun
 from raft_core.causes.run import Run
 from raft_core.check import Finding
@@ -19,7 +20,6 @@ from raft_core.phrase import Phrase, Roles, Text
 from raft_core.role import CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE
 from raft_core.sim.client import Operation
 
-MAX_NAMED_ACTIONS: Final = 3
 ROLES: Final = {
     FOLLOWER: Roles.follower,
     PRE_CANDIDATE: Roles.pre_candidate,
@@ -37,19 +37,20 @@ def describe_outcome(other: OtherRun, answer: WhyAnswer, command: Command | None
 def list_notes(other: OtherRun, answer: WhyAnswer, command: Command | None, last: int) -> Iterator[Phrase]:
     """Yield the other differences that a reader should know. The run has followed the original up to `last`."""
     if write := _find_failed_write(other, command, last):
-        yield Outcomes.other_write(_describe_request(other, write))
+        yield Outcomes.other_write(describe_request(other, write))
     if isinstance(answer.about, Harm) and (unsafe := list_unsafe(other.run)):
         yield Outcomes.unsafe(unsafe[-1].says)
     if other.impossible:
-        more = ["…"] * (len(other.impossible) > MAX_NAMED_ACTIONS)
-        yield Outcomes.impossible("; ".join(other.impossible[:MAX_NAMED_ACTIONS] + more))
+        first = describe_action(other.original.step(other.impossible[0]))
+        more = len(other.impossible) - 1
+        yield Outcomes.several_impossible(action=first, count=more) if more else Outcomes.impossible(first)
 
 
 def _list_facts(other: OtherRun, answer: WhyAnswer, command: Command | None, server: ServerId) -> Iterator[Phrase]:
     about = answer.about
     harm = about if isinstance(about, Harm) else None
     if command is not None and (isinstance(about, Operation) or (harm is not None and not harm.index)):
-        yield _describe_request(other, command, harm)
+        yield describe_request(other, command, harm)
     elif command is not None:
         if harm is not None:
             yield from _describe_lost_election(other, harm.position)
@@ -101,7 +102,7 @@ def _describe_progress(other: OtherRun, harm: Harm) -> Phrase:
     """Say what becomes of a request that a stall has held up, or else how far the log is committed."""
     waiting = (each.pending.command for each in other.original.world(harm.position).clients.values() if each.pending)
     if command := next((each for each in waiting if other.find_request(each)), None):
-        return _describe_request(other, command)
+        return describe_request(other, command)
     index = other.run.checks.committed_index
     return Outcomes.committed_until(index) if index else Outcomes.nothing_committed()
 
@@ -117,7 +118,8 @@ def _describe_server(run: Run, server: ServerId) -> Iterator[Phrase]:
         yield Outcomes.state(server=node.name, role=role, term=node.current_term, index=node.log.last_index)
 
 
-def _describe_request(other: OtherRun, command: Command, harm: Harm | None = None) -> Phrase:
+def describe_request(other: OtherRun, command: Command, harm: Harm | None = None) -> Phrase:
+    """Say what answer one of the original's requests gets."""
     operation, request = other.find_request(command), name_request(command)
     if operation is None:
         return _describe_entry(other, command)

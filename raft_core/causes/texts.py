@@ -223,7 +223,8 @@ class Moments(Texts):
         "Between {one} and {other}, a heartbeat or a reply can take {silence}, but a timer can run out after {timeout}."
     )
 
-    by_hand = Text("This was done by hand.")
+    no_change = Text("This action changed nothing.")
+    delivered = Text("A message from {source} to {target} was delivered by hand.")
     heartbeat_by_hand = Text("{server} was made to send a heartbeat.")
     disk_speed = Text("From now on, each write to {server}'s disk takes {time}.")
     rule_changed = Text("A rule was changed: {variant}.")

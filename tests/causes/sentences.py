@@ -8,6 +8,7 @@ import pytest
 from raft_core import event as happened
 from raft_core.causes.alternative import play_alternative
 from raft_core.causes.harms import list_unsafe
+from raft_core.causes.moments import describe_action
 from raft_core.causes.work import finish
 from raft_core.descriptions.table import tell
 from raft_core.machine import Command, in_short, name_request
@@ -237,9 +238,10 @@ def check_cluster(other, fact):
         case "happens":
             later = (each for at, each in list_events(other.session, other.branch) if at > other.branch.fork_position)
             assert values["event"] in map(tell, later)
-        case "impossible":
-            original = [each.directive for each in other.session.timeline.recorded(other.session.main)]
-            assert set(values["actions"].split("; ")) <= {*original, "…"}
+        case "impossible" | "several_impossible":
+            timeline, main = other.session.timeline, other.session.main
+            steps = [timeline.step(main, each.position) for each in timeline.recorded(main) if each.intervention]
+            assert values["action"] in map(describe_action, steps)
         case _:
             return NotImplemented
     return None

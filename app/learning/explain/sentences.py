@@ -6,8 +6,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from raft_core import event as happened
-from raft_core.causes.moments import describe_links, describe_rule_change
-from raft_core.causes.texts import Moments
+from raft_core.causes.moments import describe_action, describe_links, describe_rule_change
 from raft_core.descriptions.steps import main_event
 from raft_core.descriptions.table import TABLE, filled, text_for
 from raft_core.descriptions.texts import Details, Events
@@ -32,7 +31,6 @@ class Steps(Texts):
     answers = Text("{source} received {sender}'s {request} and answered with {message}.")
     sent_on_request = Text("{source} received {sender}'s {request} and sent {message} to {to}.")
     after_removal = Text("The request to change the members also asked for this shutdown.")
-    by_hand = Text("This was done by hand: {directive}.")
     delivered = Text("You delivered {source}'s {message} to {target}.")
     is_stopped = Text("{server} is stopped.")
     arrived = Text("{message} from {source} arrived at {target}.")
@@ -165,13 +163,10 @@ def cause_sentence(step: Step) -> str:
     cause = step.cause
     flight = cause.flight
     if cause.kind == BY_INTERVENTION:
-        # The lab's buttons have other words for these than a script has.
-        if cause.directive.startswith(("client ", "set variant=")):
-            return Moments.by_hand()
         if cause.who == AFTER_REMOVAL:
             return Steps.after_removal()
         if flight is None or not cause.directive.startswith("deliver "):
-            return Steps.by_hand(cause.directive)
+            return describe_action(step)
         source, target = server_name(flight.message.source), server_name(flight.message.target)
         return Steps.delivered(source=source, message=message_name(flight.message), target=target)
     if flight is not None:

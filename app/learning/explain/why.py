@@ -40,6 +40,7 @@ class Reasons(Texts):
 
     did_nothing = Text("{server} did nothing.")
     nothing_came = Text("This changed nothing.")
+    no_rule = Text("This was an action on the cluster, so no rule of Raft decided it.")
     timers_by_hand = Text("Every server waits for a leader. Timers fire only by hand.")
     timers_drawn = Text("Every server waits for a leader, each with an election timeout drawn at random (5.2).")
     yes = Text("{question} Yes: {says} ({where}).")
@@ -220,6 +221,8 @@ def _text(step: Step, why: Reason | None, head: str, t: Words) -> str:
     """Describe the step's cause, unless the headline already does, and the decision that explains it."""
     cause = t(cause_sentence(step))
     if why is None:
+        if cause == head and step.cause.kind == BY_INTERVENTION and step.cause.flight is None:
+            return t(Reasons.no_rule())
         only_arrived = all(isinstance(event, MessageDelivered) for event in step.events)
         return t(Reasons.nothing_came()) if cause == head and step.cause.kind != BY_WRITE and only_arrived else cause
     verdict, clause = why

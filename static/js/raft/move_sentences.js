@@ -1,7 +1,8 @@
-// The moves of an attack in words, and what they brought the client.
+// Lines of Raft script in words.
 
 import { t, tc } from "../words/translate.js";
 import { MANUAL_FAILOVER } from "./members.js";
+import { describeSetting } from "./setting_sentences.js";
 
 /**
  * Return whether a person names the leader, which a script does with `timeout`.
@@ -49,13 +50,31 @@ const SENTENCES = [
   [/^snapshot (S\d)$/, (id) => t("Make {id} take a snapshot", { id })],
   [/^remove (S\d)/, (id) => tc("action", "Remove {id}", { id })],
   [/^add (S\d) to=(S\d)$/, (added, id) => t("Ask {id} to add {added}", { id, added })],
-  [/^add (S\d) as=learner$/, (id) => t("Add {id} as a learner", { id })],
-  [/^promote (S\d)$/, (id) => t("Promote {id} to voter", { id })],
+  [/^promote (S\d)/, (id) => t("Promote {id} to voter", { id })],
   [/^reconfigure (.+) to=(S\d)$/, (servers, id) => t("Ask {id} to change to {servers}", { id, servers })],
+  [/^reconfigure ((?: ?S\d)+)/, (servers) => t("Change the voters to {servers}", { servers })],
+  [/^add (S\d) as=learner/, (id) => t("Add {id} as a learner", { id })],
+  [/^add (S\d)/, (id) => t("Add {id} as a voter", { id })],
+  [/^transfer (S\d)/, (server) => t("Move leadership to {server}", { server })],
+  [/^force (S\d)/, (id) => t("Make {id} the only member", { id })],
+  [/^client \S+ \w+ (\S+)/, (key) => t("Send a request for {key}", { key })],
+  [/^heal (S\d)>(S\d)/, (a, b) => t("Heal {a} to {b}", { a, b })],
+  [/^link (S\d).(S\d)/, (a, b) => t("Change the link {a} – {b}", { a, b })],
+  [/^duplicate (S\d)>(S\d)/, (a, b) => t("Duplicate a message from {a} to {b}", { a, b })],
+  [/^pause (S\d)/, (id) => t("Pause {id}", { id })],
+  [/^resume (S\d)/, (id) => t("Resume {id}", { id })],
+  [/^wipe (S\d)/, (id) => t("Erase {id}'s disk", { id })],
+  [/^disk (S\d)/, (id) => t("Change {id}'s disk", { id })],
+  [/^clock (S\d)/, (id) => t("Change {id}'s clock", { id })],
+  [/^timer (S\d)/, (id) => t("Change {id}'s election timeout", { id })],
+  [
+    /^set (.+)/,
+    (pairs) => [...pairs.matchAll(/(\w+)=(\S+)/g)].map(([, key, to]) => describeSetting(key, to)).join(" "),
+  ],
 ];
 
 /**
- * Return a line of Raft script in words, or unchanged if it is not a usual move.
+ * Return a line of Raft script in words, or unchanged if it is no action.
  * @param {string} script
  * @param {import("../generated/state.js").State|null} [state]
  */

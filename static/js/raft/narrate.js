@@ -5,6 +5,7 @@
 import { capital, withoutFullStop } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 import { describeSides } from "./link_sentences.js";
+import { describeMove } from "./move_sentences.js";
 import { foregroundClients } from "./outcomes.js";
 import { say } from "./phrases.js";
 import { describeSetting } from "./setting_sentences.js";
@@ -143,7 +144,8 @@ export function narrate(step, state = null, previous = null) {
   const sentences = events.length > 0
     ? (notable.length > 0 ? notable : events).map(describe)
     : step.events.flatMap((event) => describeTraffic(event, step, state, previous) || []);
+  const { directive, says } = step.cause;
   return sentences.length > 0
     ? [...new Set(sentences)]
-    : [t("{sentence}.", { sentence: withoutFullStop(step.cause.says) })];
+    : [t("{sentence}.", { sentence: withoutFullStop(directive ? describeMove(directive) : says) })];
 }

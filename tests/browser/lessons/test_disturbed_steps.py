@@ -14,7 +14,7 @@ def test_a_stray_crash_blocks_the_answer_until_the_step_is_started_again(page, s
     lock = lab.lesson.get_by_role("button", name="Lock in answer")
     lab.server("S4").click()
     page.keyboard.press("c")
-    expect(lab.lesson).to_contain_text("You also did “crash S4”, so this run does not answer the question.")
+    expect(lab.lesson).to_contain_text("You also did “Crash S4”, so this run does not answer the question.")
     expect(lock).to_be_disabled()
 
     lab.lesson.get_by_role("button", name="Start this step again").click()
@@ -29,7 +29,7 @@ def test_a_restart_undoes_what_was_done_in_an_earlier_step(page, server):
     lab.server("S5").click()
     page.keyboard.press("c")
     lab.lesson.get_by_role("button", name="Next").click()
-    expect(lab.lesson).to_contain_text("You also did “crash S5”")
+    expect(lab.lesson).to_contain_text("You also did “Crash S5”")
     lab.lesson.get_by_role("button", name="Start this step again").click()
     expect(lab.server("S5")).not_to_have_accessible_name(re.compile(", down, "))
     read_on(lab, steps=1)

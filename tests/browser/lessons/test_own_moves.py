@@ -82,7 +82,7 @@ def test_a_stray_crash_is_not_mistaken_for_the_crash_of_the_leader(new_context, 
     lab.lesson.locator(".btn.next.ready").click()
     stage.act("S3", "Crash")
     stage.act("S1", "Crash")
-    expect(lab.lesson).to_contain_text("You also did “crash S3”.")
+    expect(lab.lesson).to_contain_text("You also did “Crash S3”.")
 
 
 def test_a_plan_that_can_no_longer_succeed_says_so_until_it_is_undone(new_context, server):

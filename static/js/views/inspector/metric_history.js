@@ -76,8 +76,7 @@ function describeSetting(pair) {
  */
 export function describeAction(directive) {
   const [verb, ...words] = directive.split(" ");
-  if (verb === "set") return words.map(describeSetting).join("; ");
-  return verb === "transfer" ? t("Move leadership to {server}", { server: words[0] }) : describeMove(directive);
+  return verb === "set" ? words.map(describeSetting).join("; ") : describeMove(directive);
 }
 
 /**

@@ -3,6 +3,7 @@
 import { button } from "../../page/buttons.js";
 import { classes, html } from "../../page/html.js";
 import { HARMLESS_VERBS } from "../../generated/frames.js";
+import { describeMove } from "../../raft/move_sentences.js";
 import { t } from "../../words/translate.js";
 import { areMet } from "./scenario.js";
 import { isPerBranch } from "../question/registry.js";
@@ -23,7 +24,7 @@ const isFault = (line) => !HARMLESS_VERBS.has(line.split(" ")[0]);
  */
 function listOf(lines) {
   const causes = lines.some(isFault) ? lines.filter(isFault) : lines;
-  const named = causes.slice(0, MAX_NAMED).map((line) => `“${line}”`);
+  const named = causes.slice(0, MAX_NAMED).map((line) => `“${describeMove(line)}”`);
   return `${named.join(", ")}${causes.length > MAX_NAMED ? " …" : ""}`;
 }
 

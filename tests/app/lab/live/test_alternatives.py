@@ -60,7 +60,7 @@ def directives_of(room):
     ("script", "question", "server", "action", "says"),
     [
         ("crash S1; run 1s", "start an election", None, "crash S1", "S1 still leads term 1, and S"),
-        ("crash S1; run 1s; restart S1", "start an election", None, "crash S1", "no longer possible: restart S1."),
+        ("crash S1; run 1s; restart S1", "start an election", None, "crash S1", "possible: S1 restarted from its"),
         ("cut S1>S2; run 1ms; isolate S2; run 1s", "S2 start an election", None, "cut S1>S2", "it happens anyway, at"),
         ("crash S1; crash S2; run 1s", "S3 not won", "S3", "crash S2", "leads term 2"),
         ("pause S1; timeout S2; settle", "S2 lead", None, "timeout S2", "S2 is a follower in term 1"),

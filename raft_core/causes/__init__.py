@@ -8,4 +8,5 @@ Read `model` first, and then `answer`, which chooses among the questions of `eve
 
 For a harm, read `decision`: it finds which of the `departures` from Raft was the cause, by `reruns` of the run.
 `alternative` plays the run that a reader asks for, with the help of `restoration` and `outcomes`.
+`effects` looks the other way, and says what followed from an action.
 """

@@ -378,7 +378,7 @@ class CauseAnswer(Document):
     """A question about the run, its answer in one sentence, and the moments that led there.
 
     If it `names_decision`, that sentence is about the changed rule. An offline page cannot play another run, so it
-    says how that would end `with_raft`.
+    says how that would end `with_raft`. One that `lists_effects` is about an action, and its moments follow from that.
     """
 
     question: str
@@ -387,6 +387,7 @@ class CauseAnswer(Document):
     decided: DecidingStep | None = None
     names_decision: bool = OPTIONAL
     with_raft: str = OPTIONAL
+    lists_effects: bool = OPTIONAL
 
 
 class Why(ServerFrame):

@@ -5,8 +5,9 @@ from __future__ import annotations
 from app.common.languages import Words
 from app.common.wire.server import CauseAnswer
 from app.lab.live.room import Room
-from app.learning.explain.causes import answer_documents, withholds_answers
-from raft_core.causes.answer import find_answers
+from app.learning.explain.causes import answer_documents, awaits_answer, withholds_answers
+from raft_core.causes.answer import MAX_QUESTIONS, find_answers
+from raft_core.causes.effects import MAX_STEPS, explain_effects
 from raft_core.causes.model import Subject, WhyAnswer
 from raft_core.causes.run import Run
 from raft_core.ids import server_name
@@ -30,7 +31,25 @@ async def list_answers(room: Room, branch: Branch, subject: Subject) -> list[Why
     """Answer the questions about a subject, unless they are withheld."""
     if is_withheld(room, branch, max(subject.position, subject.now)):
         return []
-    return await room.answers.get((branch.id, subject), find_answers(run_of(room, branch), subject))
+    answers = await room.answers.get((branch.id, subject), find_answers(run_of(room, branch), subject))
+    if not _asks_for_effects(room, branch, subject):
+        return answers
+    last = min(branch.last_position, subject.position + MAX_STEPS)
+    # In a lesson, the future could be the answer to a question that is still to come.
+    looks_ahead = room.guide is None and last == branch.last_position
+    work = explain_effects(run_of(room, branch), subject.position, last, looks_ahead=looks_ahead)
+    return [*answers[: MAX_QUESTIONS - 1], await room.answers.get((branch.id, subject.position, last), work)]
+
+
+def _asks_for_effects(room: Room, branch: Branch, subject: Subject) -> bool:
+    """Return whether a subject is an action as a whole, with `now`, and the run without it may be described."""
+    timeline, position = room.session.timeline, subject.position
+    if not subject.now or subject != Subject(position, now=subject.now) or timeline.start.external is not None:
+        return False
+    # A step often asks how the run of the step before would go without an action.
+    if room.guide and (awaits_answer(room.guide.progress(branch)) or is_withheld(room, branch, branch.last_position)):
+        return False
+    return any(each.position == position and each.intervention for each in timeline.recorded(branch))
 
 
 async def name_deciders(room: Room, branch: Branch, subject: Subject) -> list[str]:
@@ -46,6 +65,6 @@ async def describe_answers(room: Room, branch: Branch, subject: Subject, words: 
     """Return the answers about a subject in a viewer's language."""
     if not (answers := await list_answers(room, branch, subject)):
         return []
-    return await room.answers.get(
-        (branch.id, subject, words.tag), answer_documents(run_of(room, branch), answers, words)
-    )
+    # What follows from an action changes as the run goes on.
+    key = branch.id, subject, words.tag, answers[-1].says, len(answers[-1].moments)
+    return await room.answers.get(key, answer_documents(run_of(room, branch), answers, words))

@@ -9,6 +9,7 @@ from app.learning.explain.client_words import ClientWords
 from app.learning.explain.why import account
 from app.learning.lessons import Progress
 from raft_core.causes.alternative import is_own_request
+from raft_core.causes.effect_texts import Effects
 from raft_core.causes.harm_texts import Causes
 from raft_core.causes.model import CausalMoment, Subject, WhyAnswer
 from raft_core.causes.run import Run
@@ -70,6 +71,7 @@ def answer_documents(run: Run, answers: list[WhyAnswer], words: Words) -> Work[l
                 moments=moments,
                 decided=decided,
                 names_decision=answer.says.key == Causes.changed_rule.key,
+                lists_effects=answer.question.key == Effects.question.key,
             )
         )
         yield

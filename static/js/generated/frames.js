@@ -368,7 +368,7 @@
  * A question about the run, its answer in one sentence, and the moments that led there.
  *
  * If it `names_decision`, that sentence is about the changed rule. An offline page cannot play another run, so it
- * says how that would end `with_raft`.
+ * says how that would end `with_raft`. One that `lists_effects` is about an action, and its moments follow from that.
  * @typedef {object} CauseAnswer
  * @property {string} question
  * @property {string} says
@@ -376,6 +376,7 @@
  * @property {DecidingStep|null} decided
  * @property {boolean} [names_decision]
  * @property {string} [with_raft]
+ * @property {boolean} [lists_effects]
  */
 
 /**

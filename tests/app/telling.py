@@ -39,8 +39,8 @@ def told(broadcasts, views=None, **view):
     return told_of_frames(runs, **view)
 
 
-def told_of_frames(runs, **view):
+def told_of_frames(runs, program=PROGRAM, **view):
     """Return the same for runs that are given as their `keyframe` and `steps`."""
-    command = [Path(sys.executable).with_name("deno"), "run", "--no-remote", "--no-npm", "--no-lock", PROGRAM]
+    command = [Path(sys.executable).with_name("deno"), "run", "--no-remote", "--no-npm", "--no-lock", program]
     given = json.dumps({"sentences": ENGLISH.of_events(), "runs": runs, "view": {"playing": True, **view}})
     return json.loads(subprocess.run(command, input=given, stdout=subprocess.PIPE, text=True, check=True).stdout)

@@ -40,6 +40,8 @@ WITHOUT_ROOM: Final = {
         export const areSuggestionsHidden = () => true;
         export const hideSuggestions = () => {};
     """,
+    "views/events/list.js": "export const createEventPanel = () => ({ update() {} });",
+    "views/events/in_why_tab.js": "export const withEventList = (panel, send, create) => create(panel);",
     "room/jumps.js": "export const confirmJump = null; export const isGradedAlone = () => false;",
     "input/cluster_menus.js": "export const clusterMenu = () => null;",
     "state/other_run_player.js": "export const createPlayer = null;",
@@ -53,7 +55,7 @@ WITHOUT_ROOM: Final = {
     """,
     "views/palette.js": "export const createPalette = () => ({ open() {}, update() {} });",
 }
-"""Replacements for the modules that are always imported, but show something only if the user can act."""
+"""Replacements for the modules that are always imported, but that only a room needs."""
 POLICY: Final = (
     "default-src 'none'; script-src 'nonce-{nonce}' blob:; style-src 'nonce-{nonce}'; img-src data: blob:; "
     "base-uri 'none'; form-action 'none'"

@@ -21,6 +21,7 @@ PANELS: Final = ("stage", "actions", "clients", "logs", "timeline", "inspector")
 """The panels that can be folded."""
 SHOWN_IN: Final = {
     "spacetime": "stage",
+    "events": "logs",
     "state": "inspector",
     "why": "inspector",
     "safety": "inspector",

@@ -20,6 +20,7 @@ import { Store } from "../state/store.js";
 import { createBanner } from "../views/banner.js";
 import { createClientCard } from "../views/client/card.js";
 import { createColumn } from "../views/column.js";
+import { createEventPanel } from "../views/events/list.js";
 import { createFigure } from "../views/figure/figure.js";
 import { createHeadline } from "../views/headline/headline.js";
 import { createHelp } from "../views/help.js";
@@ -181,6 +182,7 @@ const makeViews = (send, asSeen, client, actions, narrator) => [
   asSeen(createTermColours()),
   createTop(landmark("top"), send),
   createColumn(landmark("column")),
+  createEventPanel(landmark("events"), send),
   createViewStrip(landmark("views"), send),
   asSeen(createStage(landmark("stage"), send)),
   createStageSwitch(landmark("stage"), send),

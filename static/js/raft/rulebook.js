@@ -52,6 +52,9 @@ export function rulebook() {
   return coming;
 }
 
+/** Return whether the rules have been loaded. */
+export const hasRulebook = () => variants.size > 0;
+
 /**
  * Return a variant by name, or null if the rules have not been loaded yet.
  * @param {string} name

@@ -50,6 +50,7 @@ import { intervene } from "./actions/interventions.js";
 import {
   hold,
   interesting,
+  loadHistory,
   pause,
   play,
   release,
@@ -148,6 +149,7 @@ export function createSend(lab) {
       seek(lab, position);
     },
     seek_time: ({ time_us }) => seekTime(lab, time_us),
+    load_history: () => void loadHistory(lab),
     play: () => play(lab),
     pause: () => pause(lab),
     step: ({ by }) => step(lab, by),

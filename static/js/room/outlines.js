@@ -12,7 +12,8 @@ const AHEAD = 1200;
  * Return whether a view is open that draws every step of the run.
  * @param {ViewModel} vm
  */
-function drawsHistory({ layout, view, tab }) {
+function drawsHistory({ layout, view, tab, listsEvents }) {
+  if (listsEvents) return true;
   const isOpen = (/** @type {string} */ panel) => !layout?.folded.includes(panel);
   return isOpen("timeline") || (view === "spacetime" && isOpen("stage")) || (tab === "compare" && isOpen("inspector"));
 }

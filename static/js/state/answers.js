@@ -27,7 +27,8 @@ export function chosenAnswer(
   const showsHarm = answers[0]?.names_decision && !needs?.views.includes("why");
   if (lesson && !selection && !isDiagnosing && !showsHarm) return null;
   if (followedAnswer) return answers[followedAnswer.answer] ?? null;
-  return answers.find(({ question }) => question === chosenQuestion) ?? answers[0] ?? null;
+  const effects = selection?.kind === "event" && selection.asksEffects && answers.find((each) => each.lists_effects);
+  return answers.find(({ question }) => question === chosenQuestion) ?? (effects || answers[0]) ?? null;
 }
 
 /**
@@ -56,15 +57,23 @@ export const subjectAt = (position, server = null) => ({
 
 /**
  * Return what to ask about a selected event. What has become of a client's request depends on the playhead's position.
- * @param {{position: number, server?: string, client?: string}} event
+ * An action that is asked about with `now` also gets the answer about what followed from it.
+ * @param {{position: number, server?: string, client?: string, asksEffects?: boolean}} event
  * @param {Step|null} step
  * @param {number} now
  * @returns {WhySubject}
  */
-export function subjectOfEvent({ position, server, client = "" }, step, now) {
+export function subjectOfEvent({ position, server, client = "", asksEffects }, step, now) {
   const isRequest = step?.events.some(({ kind }) => kind === "ClientInvoked" || kind === "ClientCompleted");
-  return { ...subjectAt(position, server), client, now: isRequest && !server ? now : 0 };
+  const asOf = isRequest ? now : asksEffects || isByHand(step) ? position : 0;
+  return { ...subjectAt(position, server), client, now: server ? 0 : asOf };
 }
+
+/**
+ * Return whether a step was done to the servers, such as a crash. They still decide about a message delivered by hand.
+ * @param {Step|null} step
+ */
+export const isByHand = (step) => step?.cause.kind === "intervention" && !step.cause.message;
 
 /**
  * @param {CauseMoment} moment

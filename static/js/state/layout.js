@@ -17,6 +17,7 @@ export const TABS = /** @type {const} */ (["state", "why", "safety", "metrics"])
  */
 export function panelOf(view) {
   if (view === "spacetime") return "stage";
+  if (view === "events") return "logs";
   if (TABS.some((tab) => tab === view)) return "inspector";
   return PANELS.includes(view) ? view : "picture";
 }

@@ -296,6 +296,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     stepping: uiState.stepping,
     lessonStep: uiState.needs?.step,
     dashboard: uiState.needs?.dashboard,
+    listsEvents: uiState.needs?.views.includes("events"),
     evidence: uiState.needs?.evidence,
     targets: cause ? cause.focus : uiState.needs?.targets,
     subjects: uiState.needs?.subjects,

@@ -12,7 +12,8 @@
  * @typedef {(
  *   {kind: "server", id: string} | {kind: "link", id: string} | {kind: "message", id: string} |
  *   {kind: "entry", id: string, server: string, index: number} |
- *   {kind: "event", id: string, position: number, server?: string, client?: string, isSending?: boolean}
+ *   {kind: "event", id: string, position: number, server?: string, client?: string, isSending?: boolean,
+ *     asksEffects?: boolean}
  * )} Selection
  */
 
@@ -242,6 +243,7 @@
  * @property {number} viewers
  * @property {InAssignment|null} [inAssignment]
  * @property {readonly Move[]} [verbs] in a puzzle, the only actions that menus offer
+ * @property {boolean} [listsEvents] whether the lesson's step asks for the list *What happened*
  * @property {number} [setUpEnd] in a puzzle or a demonstration, the position up to which steps only set the scene
  * @property {boolean} [prefersTerms] whether the logs leave out their commands instead of scrolling
  * @property {number} behind the number of received steps after `position` that have not been shown yet
@@ -322,7 +324,7 @@
  *   {type: "client", client: string, key: string} | {type: "request", request: Request, at?: Anchor} |
  *   {type: "panel", panel: Panel} | {type: "rail", side: "lesson"|"inspector"} |
  *   {type: "retry"} | {type: "side", side: Side|null} | {type: "find_break", variant: string, seed: number} |
- *   {type: "show_cause", figure: import("../generated/frames.js").StepFigure|null} | {type: "show_inspector"} |
+ *   {type: "show_cause", figure: import("../generated/frames.js").StepFigure|null} | {type: "show_inspector"} | {type: "load_history"} |
  *   {type: "other_run", change: import("../state/other_run.js").Change|null} | {type: "keep_other_run", compares: boolean} |
  *   {type: "play_other_run", plays: boolean} | {type: "choose_subject", subject: number} |
  *   {type: "open_timing", position: number, subject?: number|null, isRemoved?: boolean, isPredicting?: boolean} |

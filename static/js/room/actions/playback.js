@@ -65,10 +65,18 @@ export function seekTime(lab, time_us) {
   const { branch } = playhead;
   const before = lab.store.positionAt(branch, time_us);
   if (lab.store.isOutlined(branch, before + 1)) return seek(lab, before);
-  if (
-    !fetching && !(ask(lab, { type: "seek", branch, position: 0 }) && ask(lab, { type: "resume", branch, position: 0 }))
-  ) return notifyUnavailable(lab);
-  lab.requestedTime_us = time_us;
+  if (fetching || loadHistory(lab)) lab.requestedTime_us = time_us;
+}
+
+/**
+ * Request all steps of the current branch, and return whether that was possible.
+ * @param {Lab} lab
+ */
+export function loadHistory(lab) {
+  const { branch } = lab.playhead;
+  const isAsked = ask(lab, { type: "seek", branch, position: 0 }) && ask(lab, { type: "resume", branch, position: 0 });
+  if (!isAsked) notifyUnavailable(lab);
+  return isAsked;
 }
 
 /** @param {Lab} lab */

@@ -272,6 +272,14 @@ function describeViolation(step, run) {
 }
 
 /**
+ * Describe an event or a violation, or return null if it is routine after all.
+ * @param {Item} item
+ * @param {Run} run
+ */
+export const describeItem = (item, run) =>
+  item.event ? describe(item, item.event, run) : describeViolation(item.step, run);
+
+/**
  * Describe a cluster in which nothing has mattered yet.
  * @param {State} state
  */
@@ -330,7 +338,7 @@ export function createNewsFinder() {
       if (count) return { item, says: count, isCount: true };
       // A violation would give away the answer to the step's question.
       const isHidden = run.awaitsAnswer || step.position <= (run.dismissedAt ?? 0);
-      const says = event ? describe(item, event, run) : isHidden ? null : describeViolation(step, run);
+      const says = !event && isHidden ? null : describeItem(item, run);
       if (says) return { item, says };
     }
     return { item: null, says: "" };

@@ -8,6 +8,7 @@ import { iconButton } from "../../page/buttons.js";
 import { classes, guard, html, icon, render } from "../../page/html.js";
 import { setData } from "../../page/shell.js";
 import { isUnsafe } from "../../raft/properties.js";
+import { withEventList } from "../events/in_why_tab.js";
 import { isStepFigure, shownViolations } from "../figure/contents.js";
 import { createLazyView } from "../lazy.js";
 import { SafetyTab } from "./safety.js";
@@ -144,7 +145,7 @@ export function createInspector(root, send) {
   const views = {
     compare: createLazyView(async () => (await import("./compare.js")).createCompareTab(panel("compare"), send)),
     state: createLazyView(async () => new (await import("./state.js")).StateTab(panel("state"), send)),
-    why: new WhyTab(panel("why"), send),
+    why: withEventList(panel("why"), send, (node) => new WhyTab(node, send)),
     safety: new SafetyTab(panel("safety"), send),
     metrics: createLazyView(async () => new (await import("./metrics.js")).MetricsTab(panel("metrics"), send)),
   };

@@ -6,6 +6,7 @@ import { t } from "../../words/translate.js";
 import { button, iconButton } from "../../page/buttons.js";
 import { guard, html, render } from "../../page/html.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
+import { isByHand } from "../../state/answers.js";
 import { looksStalled, mayDiagnose } from "../../state/diagnosis.js";
 import { stepAt } from "../fold.js";
 import { createLazyView } from "../lazy.js";
@@ -47,7 +48,6 @@ export class WhyTab {
       const [module] = await Promise.all([import("./diagnosis.js"), fetchSheet("diagnosis"), fetchSheet("vote_table")]);
       return module.createDiagnosis(node, send);
     });
-    render(noSelection(), this.node);
   }
 
   /** @param {ViewModel} vm */
@@ -74,14 +74,13 @@ export class WhyTab {
       render(this.#message(message, vm.state, vm, why?.position === vm.position ? why : null), this.node);
       return;
     }
-    const isAwaited = vm.selection?.kind === "server" && !vm.playing;
-    render(why ? this.#explanation(why, vm) : isAwaited ? null : noSelection(), this.node);
+    render(why && this.#explanation(why, vm), this.node);
     if (why) this.#scrollUpFor(vm.answer?.question ?? `${why.position} ${why.server}`);
   }
 
   /** @param {string} subject */
   #scrollUpFor(subject) {
-    if (subject !== this.#shown) this.node.parentElement?.scrollTo({ top: 0 });
+    if (subject !== this.#shown) this.node.closest(".insp-b")?.scrollTo({ top: 0 });
     this.#shown = subject;
   }
 
@@ -125,9 +124,9 @@ export class WhyTab {
     const why = { ...asked, ...vm.answer?.decided };
     const step = stepAt(vm.steps, why.position);
     const headline = withoutFullStop(why.headline);
-    // A server does not decide what is done to it by hand, such as a crash.
-    const isByHand = step?.cause.kind === "intervention" && !step.cause.message;
-    const heading = why.server && !isByHand ? t("How {server} decided", { server: why.server }) : t("Rules applied");
+    const heading = why.server && !isByHand(step)
+      ? t("How {server} decided", { server: why.server })
+      : t("Rules applied");
     const bare = t(
       "This page does not explain this event. In a long trace, only interesting events have explanations. The lab explains every event.",
     );
@@ -224,9 +223,6 @@ const drawRecordedLine = (line) =>
       <pre class="said" tabindex="0">${line}</pre>
     </details>
   `;
-
-const noSelection = () =>
-  html`<p class="why-none muted">${t("Select a server, an event, a message or a log cell to ask why.")}</p>`;
 
 /**
  * Return whether a server had no part in a step, whose causes then explain nothing about it.

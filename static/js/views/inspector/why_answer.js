@@ -128,12 +128,14 @@ export function drawChain({ chain, position }, vm, send) {
 }
 
 /**
- * @param {Pick<CauseAnswer, "moments">} answer
+ * @param {Pick<CauseAnswer, "moments"|"lists_effects">} answer
  * @param {ViewModel} vm
  * @param {Send} send
  */
-export const drawMoments = ({ moments }, vm, send) =>
-  html`<ol class="causes" aria-label="${t("What led here")}">${moments.map((each) => drawMoment(each, vm, send))}</ol>`;
+export const drawMoments = ({ moments, lists_effects }, vm, send) =>
+  html`<ol class="causes" aria-label="${lists_effects ? t("What followed") : t("What led here")}">${
+    moments.map((each) => drawMoment(each, vm, send))
+  }</ol>`;
 
 /**
  * @param {CauseAnswer} answer

@@ -1,6 +1,6 @@
 // Chooses the event for the Why tab, and throttles the explanation requests to the server.
 
-import { subjectAt, subjectOfEvent } from "../../state/answers.js";
+import { isByHand, subjectAt, subjectOfEvent } from "../../state/answers.js";
 import { isFreePlay } from "../../state/view_model.js";
 import { countUpTo, stepAt } from "../fold.js";
 import { writtenAt } from "../logs/model.js";
@@ -55,11 +55,13 @@ export function targetOf(vm) {
       if (message) return subjectAt(vm.position, message.to);
     }
   }
-  if (!vm.playing) return vm.position > 0 ? subjectAt(vm.position) : null;
+  if (!vm.playing) {
+    return !vm.lesson && isByHand(vm.step) ? { ...subjectAt(vm.position), now: vm.position } : subjectAt(vm.position);
+  }
   for (let i = countUpTo(vm.steps, vm.position, (step) => step.position) - 1; i >= 0; i--) {
     if (vm.steps[i].interesting) return subjectAt(vm.steps[i].position);
   }
-  return null;
+  return subjectAt(0);
 }
 
 export class ExplanationRequester {

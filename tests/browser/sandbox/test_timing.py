@@ -95,8 +95,7 @@ def test_a_finger_presses_each_band_in_a_small_window(new_context, server, windo
 
 def test_the_keys_move_by_event_and_a_kept_run_is_a_branch_like_any_other(page, server):
     lab, strip = Lab(page).enter(server.url, CUT), Strip(page)
-    lab.time.locator(".fbar.cut").click(force=True)
-    lab.time.get_by_role("button", name="Earlier or later?").press("Enter")
+    page.get_by_role("list", name="What happened").get_by_role("button", name="Earlier or later?").press("Enter")
     strip.expect_complete()
     expect(strip.root).to_contain_text("every gap between two events")
     page.keyboard.press("PageUp")

@@ -7,10 +7,12 @@ import { html, render, repeat } from "../../page/html.js";
 import { isCompactLab, setData } from "../../page/shell.js";
 import { windowIs } from "../../page/window.js";
 import { unbroken } from "../../raft/commands.js";
+import { mayMove } from "../../state/timing.js";
 import { isVoting } from "../../state/view_model.js";
 import { seconds } from "../../words/numbers.js";
 import { t, tc } from "../../words/translate.js";
 import { countUpTo } from "../fold.js";
+import { timingLink } from "../timing/link.js";
 import { createLineFinder, textOf } from "./lines.js";
 
 /** The number of lines in a page. A long run has only the pages around the playhead in the document. */
@@ -67,6 +69,8 @@ export class EventList {
   #vm = null;
   /** @type {Line|null} the line that the user has pressed */
   #pressed = null;
+  /** @type {Line|undefined} the newest action, which offers to be moved without being pressed first */
+  #lastAction;
   /** The number of pages on each side of the playhead's. */
   #reach = 1;
   /** @type {unknown[]} the values from which the list was drawn */
@@ -104,6 +108,7 @@ export class EventList {
     const inputs = [current, pressed, all, lines.at(-1), from, total, repeats, isPartial, isWithheld, vm.role];
     if (inputs.every((input, at) => input === this.#inputs[at])) return;
     this.#inputs = inputs;
+    this.#lastAction = lines.findLast(({ kind, step }) => kind === "action" && step.position <= vm.position);
     const draw = (/** @type {Line} */ line) => this.#line(line, vm, current ?? lines[0], line === pressed);
     const hint = isWithheld ? t("Answer the question first.") : t("Nothing has happened yet.");
     render(
@@ -147,6 +152,8 @@ export class EventList {
           <span>${unbroken(textOf(line))}${isLater && html`<span class="vh">${" "}${t("(later)")}</span>`}</span>
         </button>
         ${isPressed && drawLineButtons(line, vm, this.send)}
+        ${(isPressed || line === this.#lastAction) && line.kind === "action" && mayMove(vm, line.step) &&
+          timingLink(this.send, position, { look: "cause-link" })}
       </li>
     `;
   }

@@ -19,7 +19,7 @@ export const SUGGESTIONS = [
   {
     id: "move",
     title: t("Move a fault in time"),
-    how: t("Try: click your crash in the timeline, then “Earlier or later?”."),
+    how: t("Try: click a fault in the timeline, then “Earlier or later?”."),
   },
   { id: "split", title: t("Split a vote"), how: t("Try: pause, time out two followers, and play.") },
   { id: "fork", title: t("Change the past"), how: t("Try: rewind, and do something else there.") },

@@ -39,7 +39,7 @@ Frame = tuple[float, bytes]
 
 
 def record_repair(page: Page, path: Path) -> None:
-    """Drag the leader away and back in a lab that has `SCRIPT` open, ask why, and save that as a GIF."""
+    """Drag the leader away and back in a lab that has `SCRIPT` open, move that cut in time, and save a GIF."""
     _save(_record_repair(page), path)
 
 
@@ -145,15 +145,28 @@ def _play(page: Page) -> None:
     headline.get_by_text("discard").wait_for()
     page.keyboard.press("Space")
     page.wait_for_timeout(1_200)
-    why = headline.get_by_role("button", name="Why?", exact=True)
-    _glide(page, _centre(server("S1, ")), _centre(why))
-    why.click()
-    moments = page.locator(".cause")
-    moments.first.wait_for()
-    page.wait_for_timeout(1_800)
-    _glide(page, _centre(why), _centre(moments.nth(1)))
-    moments.nth(1).click()
-    page.wait_for_timeout(1_500)
+    _move_the_cut(page, _centre(server("S1, ")))
+
+
+def _move_the_cut(page: Page, pointer: Point) -> None:
+    """Open *Earlier or later?* for the cut, and drag it through the write."""
+    line = page.locator("#events li", has_text="cut off").first
+    line.scroll_into_view_if_needed()
+    _glide(page, pointer, _centre(line))
+    line.click()
+    link = line.get_by_role("button", name="Earlier or later?")
+    _glide(page, _centre(line), at := _centre(link))
+    link.click()
+    handle = page.locator('.timing[aria-busy="false"] [role=slider]')
+    handle.wait_for()
+    _glide(page, at, at := _centre(handle))
+    page.wait_for_timeout(900)
+    page.mouse.down()
+    for band in page.locator(".timing-band").all():
+        if (x := _centre(band)[0]) > at[0]:
+            _glide(page, at, at := (x, at[1]))
+            page.wait_for_timeout(1_500)
+    page.mouse.up()
 
 
 def _centre(thing: Locator) -> Point:

@@ -13,14 +13,14 @@ from tests.browser.conftest import Server
 from tests.browser.states import ELECTION, TROUBLE, Visitor
 
 LANDMARK: Final = """() => {
-  const place = document.activeElement.closest("header, main, #logs, #inspector, #time");
+  const place = document.activeElement.closest("header, main, #logs, #events, #inspector, #time");
   return place?.getAttribute("aria-label") ?? place?.tagName.toLowerCase() ?? "";
 }"""
 DESCRIBED: Final = (
     "Term 1. S2 leads, commit 2. S5 is down. S4 is paused. ",
     "messages are in flight.",
 )
-ORDER: Final = ["header", "Cluster", "Logs", "Inspector", "Timeline"]
+ORDER: Final = ["header", "Cluster", "Logs", "What happened", "Inspector", "Timeline"]
 MANY: Final = 80
 
 

@@ -35,6 +35,7 @@ def test_an_event_in_the_past_shows_the_message_that_arrived(page, server):
 def test_a_crash_by_hand_is_not_explained_as_a_decision(page, server):
     lab = Lab(page).enter(server.url, "cluster S1 S2 S3 timers=manual\ntimeout S1\nsettle\ncrash S3")
     why = lab.inspect("Why")
+    why.get_by_text("What happened in this event").click()
     expect(why.get_by_role("heading", name="Rules applied")).to_be_visible()
     expect(why).to_contain_text("S3 crashed")
 

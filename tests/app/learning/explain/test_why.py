@@ -131,8 +131,8 @@ def test_intervention_has_a_headline(make_settings: MakeSettings, directives: tu
         room = await played(make_settings, "cluster S1 S2 S3 S4", *directives)
         told = why(room, len(directives))
         assert told.headline == said
-        # The lab has its own words for requests and rules.
-        assert (directives[-1] in told.text) != directives[-1].startswith(("client", "set variant"))
+        # A learner who uses the mouse has written no script.
+        assert directives[-1] not in told.text.replace("healed", "")
         assert [link.kind for link in told.chain] == ["intervention"]
 
     asyncio.run(story())

@@ -9,7 +9,7 @@ import { describeSides } from "../../raft/link_sentences.js";
 import { describeEvent, narrate } from "../../raft/narrate.js";
 import { isUnsafe } from "../../raft/properties.js";
 import { hasRulebook } from "../../raft/rulebook.js";
-import { isInventing, usesPlainWords } from "../../state/view_model.js";
+import { isFreePlay, isInventing, usesPlainWords } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { createFold } from "../fold.js";
 import { describeItem } from "../headline/news.js";
@@ -180,8 +180,8 @@ export function createLineFinder() {
     const [key, { position }] = [item.event ?? item.step, item.step];
     if (known.has(key)) return known.get(key) ?? null;
     const state = vm.stateAt?.(position) ?? null;
-    // A watcher's sentence names a changed rule, and that of a playing run leaves out refused votes.
-    const says = describeItem(item, { ...vm, role: "watch", state, position, playing: true, awaitsAnswer: false });
+    // The headline of a playing run leaves out refused votes.
+    const says = describeItem(item, { ...vm, state, position, playing: true, awaitsAnswer: false });
     if (state) known.set(key, says);
     return says;
   }
@@ -224,7 +224,7 @@ export function createLineFinder() {
   /** @param {ViewModel} run */
   return (run) => {
     vm = run;
-    const wanted = `${usesPlainWords(vm)} ${isInventing(vm)} ${hasRulebook()}`;
+    const wanted = `${usesPlainWords(vm)} ${isInventing(vm)} ${isFreePlay(vm)} ${hasRulebook()}`;
     if (wanted !== wording) [wording, known] = [wanted, new WeakMap()];
     return fold.sync(`${vm.branch} ${vm.origin?.position} ${wording}`, vm.steps).lines;
   };

@@ -129,6 +129,8 @@ function voteCaption(theirs, own) {
  * @param {ViewModel} vm
  */
 function drawArrived(why, step, vm) {
+  // A cut drops whatever is on its links, and is not about any one of those messages.
+  if (step.events.some(({ kind }) => kind === "LinkCut")) return null;
   const before = vm.stateAt?.(why.position - 1);
   const id = (step.cause.message ?? step.events.find((event) => event.kind === "MessageDropped")?.message)?.id;
   const message = before?.messages.find((each) => each.id === id);

@@ -8,6 +8,7 @@ import { button } from "../../page/buttons.js";
 import { classes, html, icon, mount, render } from "../../page/html.js";
 import { anythingToHeal } from "../../raft/links.js";
 import { MANUAL_FAILOVER } from "../../raft/members.js";
+import { describeMove } from "../../raft/move_sentences.js";
 import { knownVariant, rulebook } from "../../raft/rulebook.js";
 import { t } from "../../words/translate.js";
 import { isAsking } from "../../state/view_model.js";
@@ -109,7 +110,7 @@ const mendButtons = (vm, state, send) => [
     icon: "restart",
     hidden: vm.role !== "control" || vm.projector === true,
     "aria-label": t("Undo"),
-    title: vm.undoable ? t("Undo: {script}", { script: vm.undoable }) : null,
+    title: vm.undoable ? t("Undo: {script}", { script: describeMove(vm.undoable, vm.state) }) : null,
   }),
 ];
 

@@ -46,7 +46,7 @@ class Gap:
         return None
 
 
-def list_gaps(without: MovedRun, action_us: int, start_us: int, end_us: int) -> Work[list[Gap]]:
+def list_gaps(without: MovedRun, action: Recorded, start_us: int, end_us: int) -> Work[list[Gap]]:
     """Play a run that has not reached `start_us` until `end_us`, and return the gaps between those times."""
     gaps = [Gap(start_us, without.run.world())]
     for step in without.play_until(end_us):
@@ -54,7 +54,8 @@ def list_gaps(without: MovedRun, action_us: int, start_us: int, end_us: int) -> 
         # A `settle` can't be interrupted, so all of its steps count as happening when it begins.
         time_us = step.time_us if not step.is_settling else step.cause.settled_from_us if is_action else 0
         # At the same instant, the moved action precedes whatever followed it in the original.
-        if time_us == action_us or (is_action and time_us > action_us):
+        is_later = time_us == action.time_us and step.position >= action.position
+        if is_later or (is_action and time_us > action.time_us):
             time_us += 1
         if time_us > gaps[-1].start_us:
             gaps.append(Gap(time_us, without.run.world()))

@@ -2,7 +2,7 @@
 
 from bisect import bisect_left
 from dataclasses import dataclass
-from typing import Final
+from typing import Final, Literal, TypeAlias
 
 from raft_core.causes.entries import find_entry
 from raft_core.causes.history import find_event
@@ -24,6 +24,10 @@ from raft_core.timing.texts import Bands, HarmBands, OtherHarms
 SUCCESSES: Final = {
     each.key for each in (Bands.acknowledged, Bands.returns, Bands.finds_nothing, Bands.elected, Bands.change_finishes)
 }
+UNCONFIRMED: Final = {
+    each.key for each in (Bands.survives_before_retry, Bands.survives_unanswered, Bands.survives_waiting)
+}
+OutcomeKind: TypeAlias = Literal["harm", "success", "unconfirmed", "other"]
 
 
 @dataclass(slots=True, frozen=True)
@@ -34,9 +38,11 @@ class SweepOutcome:
     harm: HarmKind | None = None
 
     @property
-    def is_success(self) -> bool:
-        """Whether the subject ended as it does without a fault."""
-        return self.says.key in SUCCESSES
+    def kind(self) -> OutcomeKind:
+        """Whether this is harm, the usual end of the subject, a write that survives without its OK, or none of them."""
+        if self.harm:
+            return "harm"
+        return "success" if self.says.key in SUCCESSES else "unconfirmed" if self.says.key in UNCONFIRMED else "other"
 
 
 def judge_outcome(moved: MovedRun, subject: SweepSubject, since_us: int) -> SweepOutcome:

@@ -105,6 +105,5 @@ class BandRow:
             return None
         if self._starts_timer and start_us - earlier > PRECISION_US:
             return None
-        # The events at the action's original time begin the gap just after it.
-        gap = self._gaps.get(start_us + 1 if start_us == self._action_us else start_us)
+        gap = self._gaps.get(start_us)
         return gap.describe_start() if gap else None

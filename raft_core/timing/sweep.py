@@ -164,7 +164,7 @@ class Sweep:
         without.leave_out(self.gesture, self._last)
         yield from _run_through(without.play_until(self._start_us - 1))
         self._forks[row] = {self._start_us: without.copy()}
-        gaps = yield from list_gaps(without, action_us, self._start_us, self._end_us)
+        gaps = yield from list_gaps(without, self.gesture[0], self._start_us, self._end_us)
         if not row.is_raft:
             self._start_us, self._end_us = find_range(without, self.gesture, gaps, self._end_us)
         row.plan(gaps, action_us, self._start_us, self._end_us)

@@ -29,8 +29,8 @@ class Bands(Texts):
     finds_nothing = Text("The read finds no value.")
     condition_fails = Text("The client is told that the write's condition doesn't hold.")
     acknowledged = Text("The client gets OK, and {entry} survives.")
-    retried = Text("The first attempt is dropped. The client retries and gets OK, and {entry} survives.")
-    survives_before_retry = Text("{entry} survives, but the client gets OK only when it retries.")
+    retried = Text("The first attempt is dropped. Only the client's retry writes {entry}.")
+    survives_before_retry = Text("{entry} survives without an OK. Only the retry gets one.")
     survives_unanswered = Text("{entry} survives, but the client gives up without an answer.")
     survives_waiting = Text("{entry} survives, but the client is still waiting.")
 

@@ -17,8 +17,9 @@ VARIANT: Final = Variant(
     ids=("K-m1",),
     title="Executes a retried command twice",
     story=(
-        "A command is committed, but the reply is lost, so the client sends it again. The state machine must recognize "
-        "the retry by the client's serial number. This one does not check it, and executes the command a second time."
+        "A command reaches the followers, but the leader fails before it replies, so the client sends it again. The "
+        "state machine must recognize the retry by the client's serial number. This one does not check it, and "
+        "executes the command a second time."
     ),
     citation="8",
     violates=("exactly_once",),

@@ -103,7 +103,7 @@ class SeparateRun:
 
     def _check_request(self, subject, says):
         (group, _, key), step, status = says.key.partition("."), self.steps[subject.position], self.run.status
-        assert (key == "not_sent") == (step is None)
+        assert (key in ("not_sent", "client_busy")) == (step is None)
         if step is None:
             return
         invoked, statuses = find_event(step, ClientInvoked), [status.at(each.position) for each in self.all_steps]

@@ -43,8 +43,8 @@ def test_the_command_prints_the_bands_of_a_cut(capsys):
     assert [" ".join(line.split()) for line in printed.splitlines() if line.startswith(" ")] == [
         "2.553s 4.044s Harm: The client gets OK, but x = 2 is lost.",
         "4.044s 5.553s The client gets OK, and x = 2 survives. [Border: S2 got x = 2.]",
-        "2.553s 4.044s The first attempt is dropped. The client retries and gets OK, and x = 2 survives.",
-        "4.044s 4.479s x = 2 survives, but the client gets OK only when it retries. [Border: S2 got x = 2.]",
+        "2.553s 4.044s The first attempt is dropped. Only the client's retry writes x = 2.",
+        "4.044s 4.479s x = 2 survives without an OK. Only the retry gets one. [Border: S2 got x = 2.]",
         "4.479s 5.553s The client gets OK, and x = 2 survives. [Border: S1 marked index 3 as committed.]",
     ]
     assert printed.count("every gap between two events") == 2

@@ -449,14 +449,15 @@ class Alternative(ServerFrame):
 class TimingBand(Document):
     """The moments from `start_us` to `end_us`, which have the outcome `says`. `border` names the event at the start.
 
-    `middle_us` is a moment that was tried, as close to the middle as possible.
+    `middle_us` is a moment that was tried, as close to the middle as possible. `harm` names the kind of harm.
     """
 
     start_us: int
     end_us: int
     middle_us: int
     says: str
-    kind: Literal["harm", "success", "other"]
+    kind: Literal["harm", "success", "unconfirmed", "other"]
+    harm: str | None
     border: str | None
 
 

@@ -18,6 +18,7 @@ from app.lab.live.answers import run_of
 from app.lab.live.room import SLICE_S, Room
 from app.lab.live.shared_work import SharedWork, WorkCache
 from app.learning.explain.causes import may_move_action
+from app.learning.explain.client_words import ClientWords
 from raft_core.causes.run import Run
 from raft_core.causes.work import Work
 from raft_core.phrase import Phrase
@@ -48,7 +49,7 @@ async def timing_frame(room: Room, branch: Branch, frame: SweepAction, words: Wo
     """Fill a sweep a little further, and return its bands."""
     opened = await _open(room, branch, frame)
     await opened.filling.advance(BUDGET_S)
-    sweep = opened.sweep
+    sweep, t = opened.sweep, ClientWords(words, room.session.world(branch))
     return Timing(
         request=frame.request,
         is_complete=opened.filling.is_complete,
@@ -56,8 +57,8 @@ async def timing_frame(room: Room, branch: Branch, frame: SweepAction, words: Wo
         time_us=sweep.gesture[0].time_us,
         subject=sweep.subject.position,
         subjects=[TimingSubject(position=each.position, name=words(each.name)) for each in opened.subjects],
-        rows=[_describe_row(row, words) for row in sweep.rows],
-        events=[TimingEvent(time_us=time_us, says=words(says)) for time_us, says in sweep.rows[0].events],
+        rows=[_describe_row(row, t) for row in sweep.rows],
+        events=[TimingEvent(time_us=time_us, says=t(says)) for time_us, says in sweep.rows[0].events],
     )
 
 
@@ -132,6 +133,7 @@ def _describe_band(row: BandRow, band: Band, words: Words) -> TimingBand:
         end_us=band.end_us,
         middle_us=min(tried, key=lambda each: abs(2 * each - band.start_us - band.end_us)),
         says=words(outcome.says),
-        kind="harm" if outcome.harm else "success" if outcome.is_success else "other",
+        kind=outcome.kind,
+        harm=outcome.harm,
         border=words(band.border) if band.border else None,
     )

@@ -44,7 +44,6 @@ WITHOUT_ROOM: Final = {
     "views/events/in_why_tab.js": "export const withEventList = (panel, send, create) => create(panel);",
     "room/jumps.js": "export const confirmJump = null; export const isGradedAlone = () => false;",
     "input/cluster_menus.js": "export const clusterMenu = () => null;",
-    "state/other_run_player.js": "export const createPlayer = null;",
     "views/timing/timing.js": "export const createTiming = () => ({ update() {} });",
     "views/timeline/timing_offer.js": "export const createTimingOffer = () => ({ draw() {} });",
     "views/headline/timing_lines.js": "export const describeOutcome = null; export const timingLines = () => ({});",
@@ -53,6 +52,14 @@ WITHOUT_ROOM: Final = {
         export const chooseSubject = null; export const moveAction = null; export const openTiming = null;
         export const playMovedRun = null; export const revealBands = null; export const showKeptRun = null;
     """,
+    "room/actions/other_run.js": """
+        export const followOtherRun = () => {}; export const receiveOtherRun = null;
+        export const keepOtherRun = null; export const playOtherRun = null; export const showOtherRun = () => {};
+    """,
+    "state/timing.js": """
+        export const mayMove = () => false; export const previewedEnd = () => {}; export const ownMove = null;
+    """,
+    "views/timing/link.js": "export const timingLink = null;",
     "views/palette.js": "export const createPalette = () => ({ open() {}, update() {} });",
 }
 """Replacements for the modules that are always imported, but that only a room needs."""

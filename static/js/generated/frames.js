@@ -436,13 +436,14 @@
 /**
  * The moments from `start_us` to `end_us`, which have the outcome `says`. `border` names the event at the start.
  *
- * `middle_us` is a moment that was tried, as close to the middle as possible.
+ * `middle_us` is a moment that was tried, as close to the middle as possible. `harm` names the kind of harm.
  * @typedef {object} TimingBand
  * @property {number} start_us
  * @property {number} end_us
  * @property {number} middle_us
  * @property {string} says
- * @property {"harm"|"success"|"other"} kind
+ * @property {"harm"|"success"|"unconfirmed"|"other"} kind
+ * @property {string|null} harm
  * @property {string|null} border
  */
 

@@ -26,5 +26,5 @@ export function nameAction(directive) {
 /** @param {import("../state/timing.js").NearMiss} nearMiss */
 export const describeNearMiss = ({ directive, isEarlier }) =>
   isEarlier
-    ? t("Close. An earlier {action} would reach the goal.", { action: nameAction(directive) })
-    : t("Close. A later {action} would reach the goal.", { action: nameAction(directive) });
+    ? t("That was close. An earlier {action} would reach the goal.", { action: nameAction(directive) })
+    : t("That was close. A later {action} would reach the goal.", { action: nameAction(directive) });

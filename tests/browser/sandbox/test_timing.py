@@ -43,7 +43,7 @@ def test_a_near_miss_leads_to_the_strip_where_a_drag_reaches_the_goal(page, serv
     set_up = page.request.get(f"{server.url}/api/demonstrations/commits_alone").json()["challenge"]["set_up"]
     lab.enter(server.url, f"{set_up}\nclient c1 put x 7; run 600ms; isolate S1; timeout S2; run 9s")
     strip = Strip(page)
-    expect(lab.situation).to_contain_text("Close. An earlier cut would reach the goal.")
+    expect(lab.situation).to_contain_text("That was close. An earlier cut would reach the goal.")
     expect(strip.root).to_have_count(0)
     lab.situation.get_by_role("button", name="Earlier or later?").click()
     strip.expect_complete()
@@ -110,7 +110,7 @@ def test_the_keys_move_by_event_and_a_kept_run_is_a_branch_like_any_other(page, 
     page.keyboard.press("ArrowLeft")
     expect(lab.headline).to_have_text("The client gets OK, but x = 2 is lost.")
     page.keyboard.press("ArrowDown")
-    expect(lab.headline).to_contain_text("The client retries and gets OK")
+    expect(lab.headline).to_contain_text("The first attempt is dropped")
     page.keyboard.press("ArrowUp")
     page.keyboard.press("Enter")
     expect(strip.button("Play it")).to_be_enabled()

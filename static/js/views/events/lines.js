@@ -62,6 +62,8 @@ function describeAction(step, news, state) {
   if (election && step.cause.directive?.startsWith("timeout ")) {
     return t("{server} was timed out by hand.", { server: election.server });
   }
+  const [verb, server] = step.cause.directive?.split(" ") ?? [];
+  if (verb === "heartbeat") return t("{server} was told to send heartbeats.", { server });
   return news ?? narrate(step, state)[0];
 }
 

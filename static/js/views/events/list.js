@@ -17,6 +17,7 @@ import { createLineFinder, textOf } from "./lines.js";
 
 /** The number of lines in a page. A long run has only the pages around the playhead in the document. */
 const PAGE = 50;
+const FAULT = /^(crash|pause|cut|isolate|partition) /;
 
 /**
  * Return whether the lab has the list. A lesson's step must ask for it.
@@ -69,8 +70,8 @@ export class EventList {
   #vm = null;
   /** @type {Line|null} the line that the user has pressed */
   #pressed = null;
-  /** @type {Line|undefined} the newest action, which offers to be moved without being pressed first */
-  #lastAction;
+  /** @type {Line|undefined} the newest fault, or else action, which offers to be moved without being pressed first */
+  #lastFault;
   /** The number of pages on each side of the playhead's. */
   #reach = 1;
   /** @type {unknown[]} the values from which the list was drawn */
@@ -108,7 +109,8 @@ export class EventList {
     const inputs = [current, pressed, all, lines.at(-1), from, total, repeats, isPartial, isWithheld, vm.role];
     if (inputs.every((input, at) => input === this.#inputs[at])) return;
     this.#inputs = inputs;
-    this.#lastAction = lines.findLast(({ kind, step }) => kind === "action" && step.position <= vm.position);
+    const actions = lines.filter(({ kind, step }) => kind === "action" && step.position <= vm.position);
+    this.#lastFault = actions.findLast(({ step }) => FAULT.test(step.cause.directive ?? "")) ?? actions.at(-1);
     const draw = (/** @type {Line} */ line) => this.#line(line, vm, current ?? lines[0], line === pressed);
     const hint = isWithheld ? t("Answer the question first.") : t("Nothing has happened yet.");
     render(
@@ -140,6 +142,7 @@ export class EventList {
   #line(line, vm, current, isPressed) {
     const { position, time_us } = line.step;
     const isLater = position > vm.position;
+    const look = isPressed || line === this.#lastFault ? "cause-link" : "cause-link on-hover";
     const press = () => {
       this.#pressed = line;
       this.send({ type: "seek", position });
@@ -152,8 +155,7 @@ export class EventList {
           <span>${unbroken(textOf(line))}${isLater && html`<span class="vh">${" "}${t("(later)")}</span>`}</span>
         </button>
         ${isPressed && drawLineButtons(line, vm, this.send)}
-        ${(isPressed || line === this.#lastAction) && line.kind === "action" && mayMove(vm, line.step) &&
-          timingLink(this.send, position, { look: "cause-link" })}
+        ${line.kind === "action" && mayMove(vm, line.step) && timingLink(this.send, position, { look })}
       </li>
     `;
   }

@@ -34,8 +34,8 @@ function describeMove({ sweep, move, isPredicting }) {
     : t("This is how the run ends with the {action} at {seconds} s.", { action, seconds: seconds(move.time_us) });
   const shortest = move.with_raft ? t("{run} It follows Raft’s rules.", { run }) : run;
   if (!band?.border) return [shortest];
-  const since = { run: shortest, seconds: seconds(band.start_us), event: band.border };
-  return [t("{run} The outcome changes at {seconds} s: {event}", since), shortest];
+  const values = { run: shortest, from: seconds(band.start_us), to: seconds(band.end_us), event: band.border };
+  return [t("{run} Its band, from {from} s to {to} s, starts with this event: {event}", values), shortest];
 }
 
 /**

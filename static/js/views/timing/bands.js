@@ -1,4 +1,4 @@
-// Draws the strip's rows of bands, with the events and the times at their borders.
+// Draws the strip's rows of bands, each with the times and the events at its borders.
 
 /** @import { Timing as Sweep, TimingRow } from "../../generated/frames.js" */
 /** @import { Move } from "../../state/timing.js" */
@@ -33,15 +33,16 @@ export const nameRow = ({ with_raft }, { rows }) =>
 /**
  * @param {Sweep} sweep
  * @param {Scale} scale
- * @param {Move} move
+ * @param {{move: Move, goal?: string}} chosen the handle's move, and the harm that a challenge asks for
  * @param {Send} send
  */
-export const drawRows = (sweep, scale, move, send) =>
+export const drawRows = (sweep, scale, { move, goal }, send) =>
   sweep.rows.map((row) => {
     const { with_raft } = row;
     const current = with_raft === move.with_raft && bandAt(row, move.time_us);
     const bands = row.bands.map((band, at) => {
-      const { start_us, end_us, middle_us, says, kind } = band;
+      const { start_us, end_us, middle_us, kind } = band;
+      const says = goal && band.harm === goal ? t("Goal: {goal}", { goal: band.says }) : band.says;
       const label = t("{from} s to {to} s: {outcome}", { from: seconds(start_us), to: seconds(end_us), outcome: says });
       // The track handles the pointer. This is for screen readers, which click without one.
       const jump = (/** @type {MouseEvent} */ { detail }) =>
@@ -59,23 +60,22 @@ export const drawRows = (sweep, scale, move, send) =>
         ${sweep.rows.length > 1 && html`<span class="timing-rules" aria-hidden="true">${nameRow(row, sweep)}</span>`}
         ${bands}
       </div>
+      ${drawBorders(row, scale)}
     `;
   });
 
 /**
- * Draw the time of each border, with the event that makes it.
- * @param {Sweep} sweep
+ * Draw the time at which each band starts, with the event that starts it.
+ * @param {TimingRow} row
  * @param {Scale} scale
  */
-export function drawBorders({ rows }, scale) {
-  const bands = rows.flatMap((row) => row.bands);
-  const labels = scale.borders.slice(0, -1).map((time_us, at) => {
-    const event = bands.find(({ start_us, border }) => start_us === time_us && border)?.border;
-    return html`
-      <span title="${event}" .style="${spanning(scale, time_us, scale.borders[at + 1])}">
-        <b>${t("{seconds} s", { seconds: seconds(time_us) })}</b> ${unbroken(event ?? "")}
+function drawBorders({ bands }, scale) {
+  const labels = bands.map(({ start_us, border }, at) =>
+    html`
+      <span title="${border}" .style="${spanning(scale, start_us, bands[at + 1]?.start_us ?? Infinity)}">
+        <b>${t("{seconds} s", { seconds: seconds(start_us) })}</b> ${unbroken(border ?? "")}
       </span>
-    `;
-  });
+    `
+  );
   return html`<div class="timing-borders">${labels}</div>`;
 }

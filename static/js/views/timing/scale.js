@@ -19,7 +19,7 @@ function interpolate(from, to, value) {
 }
 
 /**
- * Return the scale for some rows. Places run from 0 to 1, and `borders` has the times at both ends too.
+ * Return the scale for some rows. Places run from 0 to 1.
  * @param {TimingRow[]} rows
  */
 export function createScale(rows) {
@@ -33,7 +33,6 @@ export function createScale(rows) {
     at * least + (1 - starts.length * least) * (time_us - starts[0]) / (borders[starts.length] - starts[0])
   );
   return {
-    borders,
     placeOf: (/** @type {number} */ time_us) => interpolate(borders, places, time_us),
     timeAt: (/** @type {number} */ place) => Math.min(end_us, Math.round(interpolate(places, borders, place))),
   };

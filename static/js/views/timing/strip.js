@@ -13,7 +13,7 @@ import { isFreePlay } from "../../state/view_model.js";
 import { seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { describeOutcome } from "../headline/timing_lines.js";
-import { drawBorders, drawRows, nameRow, percent } from "./bands.js";
+import { drawRows, nameRow, percent } from "./bands.js";
 import { createGestures } from "./gestures.js";
 import { createScale } from "./scale.js";
 
@@ -26,7 +26,7 @@ function describeCoverage({ sweep, move, predicted_us }) {
   if (!sweep.is_complete) return t("Trying other moments…");
   if (predicted_us !== undefined && bands.length > 1) {
     const miss_us = Math.min(...bands.slice(1).map(({ start_us }) => Math.abs(start_us - predicted_us)));
-    return t("Your guess was {seconds} s from the nearest change. Now try each band.", {
+    return t("Your guess was {seconds} s from the nearest change.", {
       seconds: seconds(miss_us, 2),
     });
   }
@@ -86,8 +86,9 @@ function drawWithout({ asked, sweep, move }, send) {
  * @param {Timing & {sweep: Sweep, move: Move}} timing
  * @param {ReturnType<typeof createGestures>} gestures
  * @param {Send} send
+ * @param {string} [goal]
  */
-function drawTrack(timing, gestures, send) {
+function drawTrack(timing, gestures, send, goal) {
   const { move, isPredicting, predicted_us } = timing;
   const sweep = (!isPredicting && gestures.pressedSweep) || timing.sweep;
   const { start_us } = sweep.rows[0].bands[0];
@@ -104,8 +105,7 @@ function drawTrack(timing, gestures, send) {
   return html`
     <div class="timing-track" @pointerdown="${gestures.down}" @pointermove="${gestures.move}"
       @pointerup="${gestures.up}" @pointercancel="${gestures.cancel}">
-      ${drawRows(sweep, scale, move, send)}
-      ${drawBorders(sweep, scale)}
+      ${drawRows(sweep, scale, { move, goal }, send)}
       ${isPredicting && sweep.events.map((each) => html`<i class="timing-event" .style="${at(each.time_us)}"></i>`)}
       <span class="timing-mark" .style="${at(sweep.time_us)}" title="${t("Its time in your run")}"></span>
       ${predicted_us !== undefined &&
@@ -176,11 +176,12 @@ export function createStrip(timeline, send) {
       <header>
         <h2>${t("{action}: earlier or later?", { action: describeMove(sweep.directive, vm.state) })}</h2>
         ${!isPredicting && [drawSubjects(sweep, send), drawWithout(ready, send)]}
-        <small>${!isPredicting && describeCoverage(ready)}</small>
+        <small>${!isPredicting && describeCoverage(ready)}<span>${" "}${!isPredicting &&
+          t("Drag the handle, or press a band.")}</span></small>
         <div class="timing-buttons">${drawButtons(vm, ready, send)}</div>
         ${close}
       </header>
-      ${drawTrack(ready, gestures, send)}
+      ${drawTrack(ready, gestures, send, vm.challenge?.goal)}
     `;
   }
 

@@ -84,8 +84,10 @@ function slideBody({ text, code, prompt, options = [], others = [], rule, split,
 function versionsOf(content) {
   const { text, prompt, heading, explanation, conclusion, isAtFigure } = content;
   if (isAtFigure && conclusion) {
-    // An answer such as "0 servers" means nothing without its question.
-    return [prompt, ""].map((shown) => ({ ...content, prompt: shown, heading: "", explanation: null }));
+    const whole = { ...content, heading: "", explanation: null };
+    // An answer such as "0 servers" means nothing without its question, so the other answers give way first.
+    const isFree = !content.options?.some(({ letter }) => letter);
+    return [whole, ...isFree ? [{ ...whole, others: [] }] : [], { ...whole, prompt: "" }];
   }
   if (!heading && !explanation) return text && prompt ? [content, { ...content, text: "" }] : [content];
   // The class has just read the question, and a conclusion is written to be read without the explanation.

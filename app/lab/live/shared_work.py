@@ -1,13 +1,16 @@
 """Computations that advance only while a viewer asks for them, so that nothing runs for a page that was closed."""
 
+import asyncio
 from collections import OrderedDict
 from collections.abc import Hashable
 from math import inf
 from time import monotonic
-from typing import Any, Generic, TypeVar, cast
+from typing import Any, Final, Generic, TypeVar, cast
 
 from app.lab.live.turns import wait_for_turn
 from raft_core.causes.work import Work
+
+IDLE_S: Final = 60.0
 
 T = TypeVar("T")
 
@@ -42,11 +45,12 @@ class SharedWork(Generic[T]):
 
 
 class WorkCache:
-    """The computations that were asked for last."""
+    """The computations that were asked for last. They take megabytes, so all are dropped once nobody asks any more."""
 
     def __init__(self, size: int, slice_s: float) -> None:
         self._size, self._slice_s = size, slice_s
         self._entries: OrderedDict[Hashable, SharedWork[Any]] = OrderedDict()
+        self._expiry: asyncio.TimerHandle | None = None
 
     def get(self, key: Hashable, work: Work[T]) -> SharedWork[T]:
         """Return the computation for a key. If there is none, add `work` without starting it."""
@@ -54,4 +58,7 @@ class WorkCache:
         self._entries.move_to_end(key)
         if len(self._entries) > self._size:
             self._entries.popitem(last=False)
+        if self._expiry is not None:
+            self._expiry.cancel()
+        self._expiry = asyncio.get_running_loop().call_later(IDLE_S, self._entries.clear)
         return found

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from app.common.errors import RequestError
-from app.lab.live import timing
+from app.lab.live import shared_work, timing
 from raft_core.script import parse
 from tests.app.lab.live.test_challenges import play
 from tests.app.watching import ask
@@ -89,6 +89,14 @@ def test_a_sweep_advances_only_while_it_is_asked_for(make_settings, monkeypatch)
         with pytest.raises(RequestError) as refused:
             await ask(room, room.enter("watch"), **far | {"type": "move_action"})
         assert refused.value.code == "watching"
+
+        # A strip that stays open still works after its sweep was dropped.
+        preview = await ask(room, viewer, **far)
+        monkeypatch.setattr(shared_work, "IDLE_S", 0)
+        kept = room.sweeps.get("other", iter(()))
+        await asyncio.sleep(0.001)
+        assert room.sweeps.get("other", iter(())) is not kept
+        assert await ask(room, viewer, **far) == preview
 
     asyncio.run(story())
 

@@ -40,6 +40,8 @@
     while (walker.nextNode()) {
       const { data, parentElement: element } = walker.currentNode;
       if (!data.trim() || !isShown(element) || element.closest(".vh, #notes, #lesson, #top")) continue;
+      // The labels of entries that have scrolled out of view are transparent.
+      if (element.closest(".cell.clipped > *, .mx-h.clipped")) continue;
       range.selectNodeContents(walker.currentNode);
       for (const { left, right, top, bottom, height } of range.getClientRects()) {
         texts.push({ says: data.trim(), element, left, right, top: top + height / 4, bottom: bottom - height / 4 });

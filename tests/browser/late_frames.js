@@ -16,7 +16,7 @@
 
   globalThis.requestAnimationFrame = (callback) => {
     const id = nextFrame(function run(time) {
-      if (time < until) nextFrame(run);
+      if (now() < until) nextFrame(run);
       else if (!cancelled.delete(id)) callback(time);
     });
     return id;

@@ -8,7 +8,7 @@ from raft_core.causes.history import find_event
 from raft_core.causes.work import Work
 from raft_core.descriptions.steps import links_sentence, main_event
 from raft_core.descriptions.table import tell
-from raft_core.event import EntriesAppended
+from raft_core.event import ClientInvoked, EntriesAppended
 from raft_core.ids import server_name
 from raft_core.machine import in_short
 from raft_core.phrase import Phrase
@@ -30,6 +30,10 @@ class Gap:
 
     def describe_start(self) -> Phrase | None:
         """Name the event with which the gap begins."""
+        for step in self.steps:
+            # In a paused run, a request has the time of the event before it, and matters more.
+            if invoked := find_event(step, ClientInvoked):
+                return tell(invoked)
         for step in self.steps:
             if step.cause.flight and (appended := find_event(step, EntriesAppended)):
                 node = self.world.server(appended.server).node

@@ -152,7 +152,7 @@ def test_start_question_opens_at_position_zero(asking: Room) -> None:
         "kind": "predict",
         "stage": 0,
         "prompt": "Term 0: what does S3 do?",
-        "options": [{"id": "stands", "says": "It stands"}, {"id": "waits", "says": "It waits"}],
+        "options": [{"id": "waits", "says": "It waits"}, {"id": "stands", "says": "It stands"}],
         "picks": None,
         "candidates": [],
         "unit": "",

@@ -74,10 +74,11 @@ def test_students_follow_the_presenters_view_until_it_is_turned_off(serve: Serve
         "failed": None,
         "rewound": None,
         "why": None,
+        "timing": None,
         "turn": None,
     }
     look |= {"opened": ["timeline"], "acted": ["waits/0"], "failed": "waits/1", "rewound": 0, "turn": 7}
-    look |= {"why": "0 S1 0 0 1 -1"}
+    look |= {"why": "0 S1 0 0 1 -1", "timing": "main 3 - 9 4000 own"}
     dashboard.send(type="view", **look)
     # A window that led before must not undo the view of the one that leads now.
     dashboard.send(type="view", **{**look, "step": "earlier", "turn": 6})

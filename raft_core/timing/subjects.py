@@ -54,10 +54,15 @@ def list_subjects(run: Run, action: int) -> Work[list[SweepSubject]]:
         term = max(server.node.current_term for server in then.members()) + 1
         due_us = then.time_us + then.settings.election_timeout[1]
         subjects.append(SweepSubject(Sweeps.election(term), world.position + 1, due_us, term=term))
-    subjects.sort(
-        key=lambda each: (each.position != action, each.measure_distance_us(then.time_us), each.term, -each.position)
-    )
-    return subjects[:MAX_SUBJECTS]
+
+    def rank(subject: SweepSubject) -> tuple[int, ...]:
+        distance_us = subject.measure_distance_us(then.time_us)
+        # Random timeouts decide who wins an election that has yet to begin, so a request nearby teaches more.
+        is_preferred = not subject.term and distance_us <= then.settings.election_timeout[0]
+        is_own, is_under_way = subject.position == action, distance_us == 0
+        return not is_own, not is_under_way, not is_preferred, distance_us, subject.term, -subject.position
+
+    return sorted(subjects, key=rank)[:MAX_SUBJECTS]
 
 
 def choose_subject(run: Run, subjects: list[SweepSubject], position: int | None) -> SweepSubject:

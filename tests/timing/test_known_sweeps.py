@@ -104,6 +104,13 @@ def test_the_default_subject_is_the_one_under_way_or_closest(script, subject):
     assert finish(list_subjects(run, list_gestures(run)[-1][-1].position))[0].name == subject
 
 
+def test_a_request_nearby_is_preferred_to_an_election_that_has_yet_to_begin():
+    run = judge(f"{START}isolate S1; run until max_term = 2; run 1ms; client c1 put x 1 to=S1; run 1s")
+    request, election, *_ = finish(list_subjects(run, list_gestures(run)[-2][-1].position))
+    assert (request.name, election.term) == ("the request to write x = 1", 2)
+    assert election.start_us < request.start_us
+
+
 def test_a_crash_through_a_joint_change():
     row = fill(f"{START}reconfigure S2 S3 S4; run 100ms; crash S1", "crash S1")
     assert list_keys(row)[0] == "change_refused"

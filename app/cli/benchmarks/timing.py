@@ -6,7 +6,7 @@ from statistics import median
 from time import perf_counter
 from typing import Any, Final
 
-from app.common.memory import tune_garbage_collector
+from app.common.memory import ServerCollector, tune_garbage_collector
 from app.common.monitoring.metrics import Metrics
 from app.common.settings import Settings
 from app.common.wire.browser import read_frame
@@ -58,6 +58,12 @@ class _Learner:
         return times
 
 
+class _NoRooms(list[Room]):
+    """A registry in which no room ever closes, so that no full collection is due."""
+
+    closed = 0
+
+
 def main() -> int:
     """Time one learner's sweep and drag, and then a presenter's actions while a class sweeps."""
     tune_garbage_collector()
@@ -66,6 +72,8 @@ def main() -> int:
 
 
 async def _measure() -> None:
+    # A server collects garbage in small portions, and its pauses are part of the delay.
+    collector = asyncio.create_task(ServerCollector(_NoRooms).run())
     alone, presenter, *students = (_Learner(seed) for seed in range(STUDENTS + 2))
     for learner in (alone, presenter, *students):
         await learner.prepare()
@@ -83,3 +91,4 @@ async def _measure() -> None:
     print(
         f"{STUDENTS} sweeps at once take {slowest_s:.1f} s, and delay an action by at most {1_000 * max(delays):.0f} ms"
     )
+    collector.cancel()

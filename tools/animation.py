@@ -23,7 +23,7 @@ AWAY: Final = (45, 160)
 """A place on the stage that is far enough from the ring to cut a server off."""
 ROUND: Final = "/lab?lesson=invent-raft&scenario=whose-log"
 MAX_BYTES: Final = 1_500_000
-FRAME_S: Final = 0.11
+FRAME_S: Final = 0.14
 COLOURS: Final = 64
 LAST_FRAME_MS: Final = 2_500
 SHOW_POINTER: Final = """() => {

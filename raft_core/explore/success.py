@@ -22,14 +22,11 @@ RECENT_STEPS: Final = 200
 
 @dataclass(slots=True, frozen=True)
 class Success:
-    """The kind of harm that a changed rule has done, and the subject to ask *Why* about.
-
-    If it `has_decision`, the first answer names that rule's decision, from which the run can be repeated with Raft.
-    """
+    """The harm that a changed rule has done in a learner's run."""
 
     harm: str
-    subject: Subject
-    has_decision: bool = True
+    subject: Subject  # the event that *Why* explains
+    has_decision: bool = True  # whether *Why* names the changed rule's decision, so that Raft's can be replayed there
 
 
 def find_success(run: Run, goal: str, position: int) -> Work[Success | None]:

@@ -56,7 +56,7 @@ class Walk:
             self._weigh()
             self._checker.begin_step(step, read_screen(self.page))
             # Such a step starts by itself.
-            if step.begins_us is None and not STARTS_BY_ITSELF.match(step.html.partition('class="act"')[2]):
+            if step.playback.begins_us is None and not STARTS_BY_ITSELF.match(step.html.partition('class="act"')[2]):
                 self._check_page("start")
             self._play(step)
             self._expect(**self._done(), figure=step.figure is not None)
@@ -119,11 +119,11 @@ class Walk:
     def _weigh(self) -> None:
         """Record the counts of words and controls for the current step."""
         step = f"{self.scenario.id}, {self.scenario.steps[self.at].id}"
-        counts = count_step(self.page, step, self._parts, self.scenario.steps[0].shows)
+        counts = count_step(self.page, step, self._parts, self.scenario.steps[0].layout.shows)
         if any(counts.excess()):
             # The limits are for the step at rest. Waiting for that at every step would double the walk's time.
             self.lab.settle(self.page.locator("body"))
-            counts = count_step(self.page, step, self._parts, self.scenario.steps[0].shows)
+            counts = count_step(self.page, step, self._parts, self.scenario.steps[0].layout.shows)
         self.counts.append(counts)
 
     # Assertions.
@@ -135,17 +135,17 @@ class Walk:
     @property
     def _parts(self) -> set[str]:
         """The parts of the lab that the steps have introduced so far."""
-        return {part for step in self.scenario.steps[: self.at + 1] for part in step.shows}
+        return {part for step in self.scenario.steps[: self.at + 1] for part in step.layout.shows}
 
     def _is_introduced(self, part: str) -> bool:
-        return not self.scenario.steps[0].shows or part in self._parts
+        return not self.scenario.steps[0].layout.shows or part in self._parts
 
     def _expect(self, **wanted: Unpack[Wanted]) -> None:
         expect_panel(self.page, self._step_name, **wanted)
 
     def _check_page(self, moment: str) -> None:
         """Check that every text is legible, and that the window has all that the step needs."""
-        name, views = f"step {self.at + 1} {moment}", self.scenario.steps[self.at].views
+        name, views = f"step {self.at + 1} {moment}", self.scenario.steps[self.at].layout.views
         if self.frames:
             self.frames.check_at_rest(self.page, name)
         subject = "logs" if moment == "question" and views[:1] == ("logs",) else None

@@ -83,7 +83,7 @@ def test_the_core_path_takes_just_under_three_hours():
 
 
 def test_the_learner_presses_at_most_two_thirds_of_the_prescribed_buttons():
-    steps = [step for scenario in CORE for step in scenario.steps if not step.solution and step.begins_us != 0]
+    steps = [step for scenario in CORE for step in scenario.steps if not step.solution and step.playback.begins_us != 0]
     assert 3 * sum(step.html.count("data-by-itself") for step in steps) >= sum(len(step.acts) for step in steps)
     # A step that needed nothing from the learner would be over before it is read.
     idle = [step for step in steps if step.question is None and step.html.count("data-by-itself") == len(step.acts) > 0]

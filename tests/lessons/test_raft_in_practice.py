@@ -44,7 +44,7 @@ def test_a_scenario_takes_five_to_twelve_minutes_and_asks_three_or_four_question
     assert 3 <= len(scenario.questions) <= 4
     assert all(question.aim for question in scenario.questions)
     # In a step about the figure of leases, the learner moves its slider and leaves the cluster alone.
-    in_the_run = [step for step in scenario.steps if "leases" not in step.views]
+    in_the_run = [step for step in scenario.steps if "leases" not in step.layout.views]
     assert all(step.acts and step.reveal for step in in_the_run if step.id not in WITHOUT_A_PAUSE)
 
 
@@ -116,7 +116,7 @@ def problems_of_plan(name, moves):
     def in_turns(step: Step) -> Step:
         lines = ["" if move == "wait" else f"{move}; " for move in moves.split(", ")]
         # A turn may go on after the figure, which only an action of the text must end at.
-        return replace(step, figure=None, acts=tuple(read_act(f"{line}play {step.turn_us}us") for line in lines))
+        return replace(step, figure=None, acts=tuple(read_act(f"{line}play {step.task.turn_us}us") for line in lines))
 
     scenario = lesson("raft-in-practice").scenario(name)
     steps = tuple(in_turns(step) if step.moves else step for step in scenario.steps)
@@ -129,7 +129,7 @@ def test_a_scenario_on_metrics_opens_on_an_incident_whose_fault_has_no_marker(na
     changes = {line for act in first.acts for line in act.lines if not line.startswith(("lead", "client"))}
     assert first.begins_us == 0
     assert changes
-    assert changes <= set(first.dashboard.hides)
+    assert changes <= set(first.layout.dashboard.hides)
 
 
 @each_scenario

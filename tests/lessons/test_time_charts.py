@@ -15,7 +15,7 @@ from tests.catalogue import built_in_lessons
 pytestmark = pytest.mark.slow
 CHARTS = {"live-lease", "operations", "fencing", "handover"}
 VIEWS = {
-    (lesson.id, scenario.id, step.id): set(step.figure.views or step.views) & CHARTS
+    (lesson.id, scenario.id, step.id): set(step.figure.views or step.layout.views) & CHARTS
     for lesson in built_in_lessons().working
     for scenario in lesson.scenarios
     for step in scenario.steps

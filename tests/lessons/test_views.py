@@ -9,9 +9,8 @@ import pytest
 from app.learning.lessons.acts import StepAction
 from app.learning.lessons.blocks import BlockField
 from app.learning.lessons.error import Place, ScriptError
-from app.learning.lessons.model import Step
+from app.learning.lessons.model import Layout, Step
 from app.learning.lessons.views import (
-    Shows,
     folded_panels,
     introduced_parts,
     needed_views,
@@ -27,19 +26,19 @@ PLACE = Place("scenario.md", 3, 8)
 def step(shows: str = "") -> Step:
     parsed = parse_shows(BlockField(shows, PLACE))
     blank = Step("a", "A", "", "", (), (), None, (), "", "", ())
-    return replace(blank, shows=parsed.parts, views=parsed.views, targets=parsed.targets)
+    return replace(blank, layout=parsed)
 
 
 @pytest.mark.parametrize(
     ("text", "parsed"),
     [
-        ("stage terms", Shows(parts=("stage", "terms"))),
-        ("only logs state", Shows(views=("logs", "state"))),
-        ("at S1-S2 leader", Shows(targets=("S1-S2", "leader"))),
-        ("tools only stage at S1:4..7 all:2", Shows(("tools",), ("stage",), ("S1:4..7", "all:2"))),
+        ("stage terms", Layout(shows=("stage", "terms"))),
+        ("only logs state", Layout(views=("logs", "state"))),
+        ("at S1-S2 leader", Layout(targets=("S1-S2", "leader"))),
+        ("tools only stage at S1:4..7 all:2", Layout(("tools",), ("stage",), ("S1:4..7", "all:2"))),
     ],
 )
-def test_each_clause_is_optional(text: str, parsed: Shows) -> None:
+def test_each_clause_is_optional(text: str, parsed: Layout) -> None:
     assert parse_shows(BlockField(text, PLACE)) == parsed
 
 

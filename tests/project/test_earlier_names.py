@@ -10,7 +10,7 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
-from app.lessons import AnswerRefused, Answers, load
+from app.lessons import AnswerRefused, Answers, Step, load
 from app.lessons.judging import Asked
 from app.offline import page_of_room
 from app.offline.recording import recording_of_trace
@@ -231,6 +231,17 @@ def test_answers_close_the_open_question_given_only_a_choice(answers, args, kwar
     assert (answer.choice, answer.position, answers.open, answers.given) == (choice, 3, None, {"what": answer})
     with pytest.raises(ValueError, match="no question is open"):
         answers.close(*args, **kwargs)
+
+
+def test_a_step_takes_and_returns_the_fields_that_are_now_in_its_parts():
+    first = ("a", "A", "", "", (), (), None, (), "", "", (), ())
+    later = {"pace": 0.5, "shows": ("stage",), "begins_us": 7, "claims": (), "views": ("logs",), "targets": ("S1",)}
+    later |= {"gestures": ("links",), "solution": "<p>Cut it.</p>"}
+    step = Step(*first, *later.values())
+    assert step == Step(*first, **later)
+    assert {name: getattr(step, name) for name in later} == later
+    changed = replace(step, pace=2, solution="")
+    assert {name: getattr(changed, name) for name in later} == later | {"pace": 2, "solution": ""}
 
 
 def test_answers_check_a_question_by_its_id(answers):

@@ -15,7 +15,8 @@ TRANSLATED = {
         "raft_core.protocol.receive",
         "raft_core.rules.Rules",
         "raft_core.sim.timeline.Branch",
-    }
+    },
+    **{release: {"app.lessons.Step"} for release in ("736d5e8", "73a4cade", "24dce098")},
 }
 """Callables that translate old arguments, which a signature does not show. `test_earlier_names.py` calls each."""
 

@@ -16,6 +16,7 @@ from app.learning.lessons.conditions import predicate
 from app.learning.lessons.designing import WHO, Plan
 from app.learning.lessons.error import ScriptError
 from app.learning.lessons.lab_moves import plan_lab_moves
+from app.learning.lessons.model import InTurns
 from raft_core.script import RunUntil, View, parse_directive
 from raft_core.script.predicate.outlook import is_idle
 from raft_core.sim.intervention import Intervention
@@ -91,10 +92,10 @@ def play_turn(room: Room) -> None:
     guide, branch = room.guide, room.branch
     if guide is None or (progress := guide.progress(branch)).is_complete or room.session.planned(branch):
         return
-    step = guide.scenario.steps[progress.step]
-    if step.turn_us is not None:
-        room.clock.play_until(StopPoint(time_us=branch.now_us + step.turn_us))
-    elif step.moves or guide.running_test(branch) is not None:
+    task = guide.scenario.steps[progress.step].task
+    if isinstance(task, InTurns) and task.turn_us is not None:
+        room.clock.play_until(StopPoint(time_us=branch.now_us + task.turn_us))
+    elif isinstance(task, InTurns) or guide.running_test(branch) is not None:
         room.clock.play_until(moment_of(room, _UNTIL_IDLE))
 
 
@@ -121,4 +122,4 @@ def _pace(room: Room, branch: Branch) -> float:
     if room.guide is None:
         return 1
     steps = room.guide.scenario.steps
-    return steps[min(room.guide.progress(branch).step, len(steps) - 1)].pace
+    return steps[min(room.guide.progress(branch).step, len(steps) - 1)].playback.pace

@@ -51,6 +51,7 @@ from app.lab.saving.room_log import NullRoomLog
 from app.learning.lessons import Changes, Lesson, Question
 from app.learning.lessons import Scenario as LessonScenario
 from app.learning.lessons.marks import LEARNER
+from app.learning.lessons.model import InTurns
 from raft_core import ENGINE_VERSION
 from raft_core.event import ClientCompleted
 from raft_core.role import NEVER
@@ -438,7 +439,8 @@ class Room:
         if (held := guide.held(branch)) is not None:
             self.clock.hold_for(held)
         elif changes.figures:
-            self.clock.hold_for_figure(is_turn=guide.scenario.steps[changes.figures[-1]].turn_us is not None)
+            task = guide.scenario.steps[changes.figures[-1]].task
+            self.clock.hold_for_figure(is_turn=isinstance(task, InTurns) and task.turn_us is not None)
         elif (changes and self._has_text_to_read(guide, changes, step)) or self._is_at_decision(guide):
             self.clock.hold_for_reading()
         return held is not None

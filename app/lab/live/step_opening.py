@@ -261,7 +261,7 @@ class _Repetition:
         is_played = any(goal.id not in self._skipped.goals for goal in step.goals)
         for act in acts:
             if self._is_running:
-                await self._play(StopPoint(time_us=room.branch.now_us + round(READING_US * step.pace)))
+                await self._play(StopPoint(time_us=room.branch.now_us + round(READING_US * step.playback.pace)))
             await self._do(act, LEARNER if is_played else LAB)
         if step.question is not None and step.question.is_per_branch and not self._is_past(at):
             await self._choose_design()

@@ -1,4 +1,4 @@
-"""The pages that follow a scenario and a lesson: the challenge and the recap."""
+"""The pages that follow a scenario and a lesson: the closing problem and the recap."""
 
 from __future__ import annotations
 
@@ -45,12 +45,12 @@ class FinishTexts(Texts):
 
 
 def lesson_endings_router(context: LabContext) -> APIRouter:
-    """Create the routes for challenges and recaps. The browser adds the learner's progress."""
+    """Create the routes for closing problems and recaps. The browser adds the learner's progress."""
     router = APIRouter(default_response_class=HTMLResponse)
 
     @router.get("/challenge/{lesson_id}/{scenario_id}")
     async def challenge(request: Request, lesson_id: str, scenario_id: str) -> HTMLResponse:
-        """Render a scenario's challenge. With `?aside`, the page belongs to a lecture or homework and leads nowhere."""
+        """Render a scenario's problem. A lecture or homework adds `?aside`, which hides the links to other pages."""
         words = context.words(request)
         lesson, scenario = look_up_scenario(context.catalogue.spoken(words.tag), lesson_id, scenario_id)
         if scenario.challenge is None:
@@ -70,13 +70,13 @@ def lesson_endings_router(context: LabContext) -> APIRouter:
 
     @router.get("/recap/{lesson_id}")
     async def recap(request: Request, lesson_id: str) -> HTMLResponse:
-        """Render a lesson's recap. That of a lesson in rounds is the learner's sheet."""
+        """Render a lesson's recap. A lesson in rounds shows the rules that the learner has found instead."""
         words = context.words(request)
         catalogue = context.catalogue.spoken(words.tag)
         lesson, _ = look_up_scenario(catalogue, lesson_id)
         if lesson.is_in_rounds:
             return context.templates.page("lessons/finish.html", words, lesson=lesson, **_finish_content(lesson, words))
-        doors = [each for each in catalogue.working if each.is_in_rounds and lesson.id in each.prerequisites]
+        follow_ups = [each for each in catalogue.working if each.is_in_rounds and lesson.id in each.prerequisites]
         texts = " ".join([lesson.recap, *(each.recap_step.reveal for each in lesson.scenarios if each.recap_step)])
         works = {name: work for name, work in lesson.works.items() if f"[{name}]" in texts}
         chapter = load_chapters(catalogue.working, words.tag).get(lesson.id)
@@ -85,7 +85,7 @@ def lesson_endings_router(context: LabContext) -> APIRouter:
             words,
             lesson=lesson,
             chapter=chapter,
-            doors=doors,
+            follow_ups=follow_ups,
             works=works,
             resolve_links=resolve_links,
         )

@@ -47,7 +47,7 @@ class ScenarioReading:
     @property
     def key(self) -> tuple[str, ...]:
         """A cache key that changes with any text or script. A revision's ID leaves out the texts."""
-        samples = [step.dashboard.recording for step in self.scenario.steps if step.dashboard is not None]
+        samples = [step.layout.dashboard.recording for step in self.scenario.steps if step.layout.dashboard is not None]
         return self.lesson.id, sha256(repr((self.scenario, samples)).encode()).hexdigest()
 
 

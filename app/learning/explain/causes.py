@@ -29,7 +29,7 @@ def withholds_answers(progress: Progress, world: World) -> bool:
     scenario = progress.scenario
     if progress.is_complete:
         return False
-    if progress.held or any(step.dashboard and step.dashboard.hides for step in scenario.steps):
+    if progress.held or any(step.layout.dashboard and step.layout.dashboard.hides for step in scenario.steps):
         return True
     # Raft's rule is what the learner has to find, until a rule of their own has been attacked.
     if scenario.is_round and not any(map(progress.is_decided, scenario.repairs)):

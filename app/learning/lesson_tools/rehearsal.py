@@ -103,7 +103,7 @@ class _Learner:
         real_s = self.chance.uniform(MIN_PAUSE_S, MAX_PAUSE_S)
         if self.runs:
             self.waited = True
-            self.advance(round(real_s * step.pace * _SECOND), lambda: False)
+            self.advance(round(real_s * step.playback.pace * _SECOND), lambda: False)
 
     def do(self, act: StepAction, step: int) -> None:
         """Press the button of an action, and wait until it has finished."""

@@ -139,16 +139,16 @@ def _step(steps: Sequence[Step], at: int) -> dict[str, Any]:
         "title": step.title,
         "html": step.html,
         "sources": list(step.sources),
-        "pace": step.pace,
-        "viewpoint": step.viewpoint,
+        "pace": step.playback.pace,
+        "viewpoint": step.layout.viewpoint,
         **({"timing": asdict(step.timing)} if step.timing else {}),
         "shows": list(introduced_parts(steps, at)),
         "views": list(needed_views(steps, at)),
-        "subjects": list(step.subjects),
-        "targets": list(step.targets),
-        "gestures": list(step.gestures) if step.gestures is not None else None,
+        "subjects": list(step.layout.subjects),
+        "targets": list(step.layout.targets),
+        "gestures": list(step.layout.gestures) if step.layout.gestures is not None else None,
         "moves": list(step.moves),
-        "begins_ms": step.begins_us // 1_000 if step.begins_us is not None else None,
+        "begins_ms": step.playback.begins_us // 1_000 if step.playback.begins_us is not None else None,
         "goals": [goal.id for goal in step.goals],
         "question": step.question.id if step.question is not None else None,
         "is_prediction": step.question is not None and not step.question.is_per_branch,
@@ -157,7 +157,7 @@ def _step(steps: Sequence[Step], at: int) -> dict[str, Any]:
         "reveal": step.reveal,
         "figure": _figure_document(step.figure, steps, at) if step.figure is not None else None,
         "is_detour": step.is_detour,
-        **({"dashboard": dashboard_document(step.dashboard)} if step.dashboard is not None else {}),
+        **({"dashboard": dashboard_document(step.layout.dashboard)} if step.layout.dashboard is not None else {}),
     }
 
 
@@ -186,7 +186,7 @@ def _goal(goal: Goal, progress: Progress) -> dict[str, Any]:
 
 
 def _figure_document(figure: Figure, steps: Sequence[Step], at: int) -> dict[str, Any]:
-    document = {"subjects": list(figure.subjects or steps[at].subjects), "hides_values": not figure.needs_values}
+    document = {"subjects": list(figure.subjects or steps[at].layout.subjects), "hides_values": not figure.needs_values}
     if figure.views:
         document["views"] = list(figure.views)
     rule = _attacked_rule(steps, at)

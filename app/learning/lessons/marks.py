@@ -22,24 +22,22 @@ LAB: Final = "lab"
 
 @dataclass(slots=True, frozen=True)
 class GoalMark:
-    """The state of a goal.
+    """The state of a goal on one branch.
 
-    `values` has its remembered values, or is None until the goal is active. `holding` counts the parts that are true.
-    `missed_since` is the (position, time) at which it became unreachable while waiting for the preceding goal.
-    `is_own_refusal` is true if the learner met it with a refused action, which does not advance the position.
-    `is_skipped` is true if the lab met it in a step that the learner has skipped.
+    A goal can ask for an action that the cluster refuses. A refusal doesn't advance the run's position, so `met_at`
+    can't tell whether the learner or a presenter caused it. `is_own_refusal` records that the learner did.
     """
 
-    values: Values | None = None
-    holding: int = 0
+    values: Values | None = None  # the goal's remembered values; None until it is active
+    holding: int = 0  # how many of its parts are true
     met_at: int | None = None
     met_at_us: int | None = None
     lost_at: int | None = None
     missed_at: int | None = None
     missed_at_us: int | None = None
-    missed_since: tuple[int, int] | None = None
+    missed_since: tuple[int, int] | None = None  # when it became unreachable, before the preceding goal was met
     is_own_refusal: bool = False
-    is_skipped: bool = False
+    is_skipped: bool = False  # whether the lab met it, in a step that the learner skipped
 
     def is_given(self, until: int) -> bool:
         """Return whether the goal was met in somebody else's part of the run, which ends at the position `until`."""

@@ -8,7 +8,8 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import KW_ONLY, dataclass, field, replace
+from operator import attrgetter
 from pathlib import Path
 from typing import Any, Final, Literal
 
@@ -18,6 +19,7 @@ from app.learning.lessons.figures import Figure
 from app.learning.lessons.questions.base import Question
 from app.learning.lessons.questions.repair import Repair
 from app.learning.lessons.revision import Revision
+from raft_core.earlier_names import accept_earlier_arguments
 
 Mode = Literal["eventually", "always", "never"]
 MODES: Final[tuple[Mode, ...]] = ("eventually", "always", "never")
@@ -96,55 +98,114 @@ class TimingExercise:
 
 
 @dataclass(slots=True, frozen=True)
-class Step:
-    """One page of a scenario, with its text, goals and question.
+class Guided:
+    """The learner presses the actions that the step's text offers."""
 
-    `text` is the narrative and task as plain text. `notes` are for the presenter, and `reveal` is shown after the goals
-    are met. `acts` are the actions in the narrative and task, which play at speed `pace`. `shows` lists the parts of
-    the lab that this step introduces, `views` those that it needs, and `targets` what it points at. The first action
-    starts automatically after `begins_us`, unless the learner starts it earlier. `gestures` lists the kinds of action
-    that the learner can take by hand; None allows all. A step with a `solution` leaves the way to the learner: that
-    HTML has the step's actions, and is shown after the last hint. A step with a `viewpoint` opens with the cluster as
-    that server sees it. A step with `moves` is played in turns: the lab offers those moves, and runs the cluster after
-    each one for `turn_us`, or else until it is idle. The stage draws the `subjects` large, and leaves out the rest.
-    A step with a `figure` ends there. If it `is_detour`, the next step begins where it does, and rewinds its actions.
-    Links to the removed steps that it `replaces` lead to it.
-    """
+
+@dataclass(slots=True, frozen=True)
+class OpenEnded:
+    """The learner finds a way to the goals. The `solution` is HTML with the actions, shown after the last hint."""
+
+    solution: str
+
+
+@dataclass(slots=True, frozen=True)
+class InTurns:
+    """The learner chooses among `moves`. After each, the cluster runs for `turn_us`, or else until it is idle."""
+
+    moves: tuple[str, ...]
+    turn_us: int | None = None
+    solution: str = ""
+
+
+@dataclass(slots=True, frozen=True)
+class Playback:
+    """The speed at which a step's actions play, and the time after which the first one starts by itself."""
+
+    pace: float = 1.0
+    begins_us: int | None = None
+
+
+@dataclass(slots=True, frozen=True)
+class Layout:
+    """What the lab shows and offers during a step. `views.py` lists the legal values."""
+
+    shows: tuple[str, ...] = ()  # the parts of the lab that the step introduces
+    views: tuple[str, ...] = ()  # the panels and pictures that it needs
+    targets: tuple[str, ...] = ()  # the things that it points at
+    subjects: tuple[str, ...] = ()  # the details that the stage draws large
+    viewpoint: str | None = None  # the server from whose point of view the stage is drawn at first
+    gestures: tuple[str, ...] | None = None  # the kinds of action that can be taken by hand; None allows all
+    dashboard: Dashboard | None = None
+
+
+@dataclass(slots=True, frozen=True)
+class Step:
+    """One page of a scenario, with its text, goals and question."""
 
     id: str
     title: str
     html: str
-    text: str
+    text: str  # the same as plain text
     sources: tuple[str, ...]
     goals: tuple[Goal, ...]
     question: Question | None
     hints: tuple[str, ...]
-    reveal: str
-    notes: str
+    reveal: str  # shown once the goals are met
+    notes: str  # for the presenter
     remember: Remembered
     acts: tuple[StepAction, ...] = ()
-    pace: float = 1.0
-    shows: tuple[str, ...] = ()
-    begins_us: int | None = None
+    _: KW_ONLY
+    task: Guided | OpenEnded | InTurns = Guided()
+    playback: Playback = Playback()
+    layout: Layout = Layout()
     claims: tuple[Claim, ...] = ()
-    views: tuple[str, ...] = ()
-    targets: tuple[str, ...] = ()
-    gestures: tuple[str, ...] | None = None
-    solution: str = ""
-    viewpoint: str | None = None
-    moves: tuple[str, ...] = ()
-    turn_us: int | None = None
-    subjects: tuple[str, ...] = ()
     figure: Figure | None = None
-    is_detour: bool = False
-    dashboard: Dashboard | None = None
-    replaces: tuple[str, ...] = ()
+    is_detour: bool = False  # whether the next step undoes this one's actions
     timing: TimingExercise | None = None
+    replaces: tuple[str, ...] = ()  # the IDs of removed steps whose links lead here
+
+    @property
+    def solution(self) -> str:
+        """The HTML of the solution, or "" if there is none."""
+        return "" if isinstance(self.task, Guided) else self.task.solution
+
+    @property
+    def moves(self) -> tuple[str, ...]:
+        """The moves that the lab offers, if the step is played in turns."""
+        return self.task.moves if isinstance(self.task, InTurns) else ()
+
+
+def _group_earlier_fields(args: tuple[Any, ...], kwargs: dict[str, Any]) -> dict[str, Any]:
+    """Convert the arguments of a call that was written for the released `Step`, which had no parts."""
+    later = ("pace", "shows", "begins_us", "claims", "views", "targets", "gestures", "solution")
+    given = dict(zip((*Step.__match_args__, *later), args, strict=False), **kwargs)
+    for part, blank in (("playback", Playback()), ("layout", Layout())):
+        if values := {name: given.pop(name) for name in blank.__match_args__ if name in given}:
+            given[part] = replace(given.get(part, blank), **values)
+    if (solution := given.pop("solution", None)) is not None:
+        task = given.get("task")
+        other = OpenEnded(solution) if solution else Guided()
+        given["task"] = replace(task, solution=solution) if isinstance(task, InTurns) else other
+    return given
+
+
+# Programs that were written for a release pass and read the fields of these parts directly.
+accept_earlier_arguments(Step, _group_earlier_fields)
+for _path in (
+    "playback.pace",
+    "playback.begins_us",
+    "layout.shows",
+    "layout.views",
+    "layout.targets",
+    "layout.gestures",
+):
+    setattr(Step, _path.partition(".")[2], property(attrgetter(_path)))
 
 
 @dataclass(slots=True, frozen=True)
-class Challenge:
-    """The kind of practice problem that follows a scenario's last step."""
+class PosedProblem:
+    """The type and level of a practice problem that follows a scenario or a section of a chapter."""
 
     type: str
     level: int = 1
@@ -178,7 +239,7 @@ class SectionToRead:
     id: str
     title: str
     minutes: int
-    question: SectionQuestion | Challenge | None
+    question: SectionQuestion | PosedProblem | None
     optional: tuple[SectionToRead, ...] = ()
 
 
@@ -207,11 +268,11 @@ class Scenario:
     folder: Path
     program: str = ""
     fingerprint: str = ""
-    challenge: Challenge | None = None
+    challenge: PosedProblem | None = None
     language: str = "en"
     english: tuple[str, ...] = ()
     is_core: bool = True
-    exercise: Challenge | None = None
+    exercise: PosedProblem | None = None
     reading: tuple[SectionToRead, ...] = ()
 
     @property

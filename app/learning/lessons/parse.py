@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Final
 
@@ -28,7 +28,20 @@ from app.learning.lessons.containers import (
 from app.learning.lessons.dashboard import DASHBOARD_FIELDS, parse_dashboard
 from app.learning.lessons.error import LessonError, Place, shown
 from app.learning.lessons.front_matter import FrontMatter
-from app.learning.lessons.model import MODES, Challenge, Claim, Goal, Mode, Scenario, Step, TimingExercise
+from app.learning.lessons.model import (
+    MODES,
+    Claim,
+    Goal,
+    Guided,
+    InTurns,
+    Mode,
+    OpenEnded,
+    Playback,
+    PosedProblem,
+    Scenario,
+    Step,
+    TimingExercise,
+)
 from app.learning.lessons.moves import parse_moves
 from app.learning.lessons.parse_figure import parse_figure
 from app.learning.lessons.parse_question import parse_question
@@ -36,7 +49,7 @@ from app.learning.lessons.questions.base import Question
 from app.learning.lessons.questions.registry import KINDS
 from app.learning.lessons.render import ACT, acts_in, html_of, plain
 from app.learning.lessons.translation import Document
-from app.learning.lessons.views import parse_gestures, parse_shows, parse_subjects, parse_viewpoint
+from app.learning.lessons.views import parse_layout
 from raft_core.units import parse_duration
 
 IN_SCENARIO: Final = ("step", "notes")
@@ -153,7 +166,7 @@ def _check_detours(blocks: Sequence[Block], steps: Sequence[Step]) -> None:
             raise LessonError(block.place, "a detour that never ends", "a next step whose first action is rewind")
 
 
-def _challenge(front: FrontMatter, key: str) -> Challenge | None:
+def _challenge(front: FrontMatter, key: str) -> PosedProblem | None:
     """Parse a problem. `lessons check` looks it up, so that a stored revision loads even if its type is gone."""
     if key not in front.values:
         return None
@@ -163,7 +176,7 @@ def _challenge(front: FrontMatter, key: str) -> Challenge | None:
     if not is_typed or values.keys() - {"type", "level", "topic"}:
         legal = "a type with an optional level and topic, such as {type: puzzle, level: 1, topic: two-leaders}"
         raise LessonError(front.places[key], shown(str(values)), legal, key)
-    return Challenge(str(name), level, topic)
+    return PosedProblem(str(name), level, topic)
 
 
 def _step(block: Block, earlier: Sequence[str], outer: Scope, source: ScenarioSource) -> Step:
@@ -182,7 +195,7 @@ def _step(block: Block, earlier: Sequence[str], outer: Scope, source: ScenarioSo
     if not any(isinstance(part, Prose) or part.kind == "task" for part in block.parts):
         raise LessonError(block.place, "a step without text", "a few sentences for the learner")
     question = parse_question(questions[0], at, scope) if questions else None
-    shows, acts = parse_shows(block.fields.get("shows")), _acts(block, scope)
+    acts = _acts(block, scope)
     figure = parse_figure(block, acts, question, scope)
     return Step(
         block.name,
@@ -197,23 +210,21 @@ def _step(block: Block, earlier: Sequence[str], outer: Scope, source: ScenarioSo
         html_of_all(block, "notes"),
         remember,
         acts,
-        _pace(block),
-        shows.parts,
-        _duration(block, "begins"),
-        tuple(_claim(inner, scope, question) for inner in block.blocks if inner.kind == "claim"),
-        shows.views,
-        shows.targets,
-        parse_gestures(block.fields.get("gestures")),
-        _solution(block, scope),
-        parse_viewpoint(block.fields.get("viewpoint")),
-        parse_moves(block.fields.get("moves")),
-        _duration(block, "turn"),
-        parse_subjects(block.fields.get("subjects")),
-        figure,
-        is_yes(block, "detour"),
-        parse_dashboard(block, figure, earlier, scope, source.read),
+        task=_task(block, scope),
+        playback=Playback(_pace(block), _duration(block, "begins")),
+        layout=replace(parse_layout(block), dashboard=parse_dashboard(block, figure, earlier, scope, source.read)),
+        claims=tuple(_claim(inner, scope, question) for inner in block.blocks if inner.kind == "claim"),
+        figure=figure,
+        is_detour=is_yes(block, "detour"),
         timing=_timing(block, acts),
     )
+
+
+def _task(block: Block, scope: Scope) -> Guided | OpenEnded | InTurns:
+    solution, moves, turn_us = _solution(block, scope), parse_moves(block.fields.get("moves")), _duration(block, "turn")
+    if moves or turn_us is not None:
+        return InTurns(moves, turn_us, solution)
+    return OpenEnded(solution) if solution else Guided()
 
 
 def _timing(block: Block, acts: Sequence[StepAction]) -> TimingExercise | None:

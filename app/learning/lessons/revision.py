@@ -18,9 +18,8 @@ LAST_UNNAMED_EDITION: Final = 2
 
 NOT_JUDGED: Final = frozenset(
     {
-        *("title", "html", "text", "hints", "reveal", "notes", "sources", "acts", "pace", "shows", "begins_us"),
-        *("views", "targets", "gestures", "solution", "viewpoint", "turn_us", "subjects", "figure", "dashboard"),
-        *("missed", "late", "prompt", "aim", "answer", "outcome", "unit", "claims"),
+        *("title", "html", "text", "hints", "reveal", "notes", "sources", "acts", "task", "playback", "layout"),
+        *("figure", "missed", "late", "prompt", "aim", "answer", "outcome", "unit", "claims"),
         *("says", "because", "instead", "says_because", "says_instead", "moves", "rule", "rule_name"),
         *("table", "logs", "start", "attacks", "names", "given", "replaces", "timing", "is_ordered"),
     }

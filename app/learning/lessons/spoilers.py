@@ -9,7 +9,7 @@ from collections.abc import Callable, Collection
 from dataclasses import dataclass, replace
 from html import escape
 
-from app.learning.lessons.model import Scenario, Step
+from app.learning.lessons.model import Guided, Scenario, Step
 from raft_core.phrase import Text, Texts
 
 
@@ -51,6 +51,6 @@ class Spoilers:
             step = replace(step, goals=goals, reveal="")
             if at not in self.unreached:
                 return step
-            return replace(step, html=f"<p>{escape(translate(Withheld.step()))}</p>", hints=(), solution="")
+            return replace(step, html=f"<p>{escape(translate(Withheld.step()))}</p>", hints=(), task=Guided())
 
         return replace(scenario, steps=tuple(without_spoilers(*each) for each in enumerate(scenario.steps)))

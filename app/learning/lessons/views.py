@@ -1,18 +1,15 @@
-"""The field `shows` of a step: `PARTS only VIEWS at TARGETS`, where each of the three clauses is optional.
-
-The fields `gestures`, `subjects` and `viewpoint` are parsed here too.
-"""
+"""The layout of a step. Its field `shows` is `PARTS only VIEWS at TARGETS`, where each clause is optional."""
 
 from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import replace
 from typing import Final
 
-from app.learning.lessons.blocks import BlockField
+from app.learning.lessons.blocks import Block, BlockField
 from app.learning.lessons.error import LessonError, shown, unknown_word
-from app.learning.lessons.model import Step
+from app.learning.lessons.model import Layout, Step
 from raft_core.ids import SERVER_NAMES
 
 PARTS: Final = ("stage", "terms", "logs", "timeline", "clients", "inspector", "tools")
@@ -59,20 +56,21 @@ _TARGET: Final = re.compile(r"S\d+|S\d+-S\d+|(?:S\d+|leader|all):\d{1,6}(?:\.\.\
 _CLAUSES: Final = re.compile(r"(?P<parts>.*?)(?:\bonly\b(?P<views>.*?))?(?:\bat\b(?P<targets>.*))?", re.DOTALL)
 
 
-@dataclass(slots=True, frozen=True)
-class Shows:
-    """The parts that a step introduces, the views that it needs, and the things that it points at."""
+def parse_layout(step: Block) -> Layout:
+    """Parse a step's fields `shows`, `subjects`, `viewpoint` and `gestures`."""
+    return replace(
+        parse_shows(step.fields.get("shows")),
+        subjects=parse_subjects(step.fields.get("subjects")),
+        viewpoint=parse_viewpoint(step.fields.get("viewpoint")),
+        gestures=parse_gestures(step.fields.get("gestures")),
+    )
 
-    parts: tuple[str, ...] = ()
-    views: tuple[str, ...] = ()
-    targets: tuple[str, ...] = ()
 
-
-def parse_shows(field: BlockField | None) -> Shows:
+def parse_shows(field: BlockField | None) -> Layout:
     """Parse a step's `shows`. Raise ScriptError for an unknown word or an empty clause."""
     found = _CLAUSES.fullmatch(field.value) if field is not None else None
     if field is None or found is None:
-        return Shows()
+        return Layout()
     parts, views, targets = (tuple((clause or "").split()) for clause in found.groups())
     for words, legal, kind in ((parts, PARTS, "part of the lab"), (views, VIEWS, "view")):
         for word in words:
@@ -86,7 +84,7 @@ def parse_shows(field: BlockField | None) -> Shows:
     for target in targets:
         if target not in NAMED_TARGETS and not _TARGET.fullmatch(target):
             raise LessonError(field.place, shown(target), legal_targets)
-    return Shows(parts, views, targets)
+    return Layout(parts, views, targets)
 
 
 def parse_views(field: BlockField | None) -> tuple[str, ...]:
@@ -135,15 +133,15 @@ def parse_viewpoint(field: BlockField | None) -> str | None:
 
 def introduced_parts(steps: Sequence[Step], at: int) -> tuple[str, ...]:
     """Return the parts that a step introduces to beginners, including the panels of its views."""
-    if not steps[0].shows:
+    if not steps[0].layout.shows:
         return ()
-    panels = (SHOWN_IN.get(view, view) for view in steps[at].views)
-    return tuple(dict.fromkeys((*steps[at].shows, *(panel for panel in panels if panel in PARTS))))
+    panels = (SHOWN_IN.get(view, view) for view in steps[at].layout.views)
+    return tuple(dict.fromkeys((*steps[at].layout.shows, *(panel for panel in panels if panel in PARTS))))
 
 
 def needed_views(steps: Sequence[Step], at: int) -> tuple[str, ...]:
     """Return the views that a step needs, the most important one first."""
-    return steps[at].views or _default_views(steps, at)
+    return steps[at].layout.views or _default_views(steps, at)
 
 
 def folded_panels(views: Sequence[str]) -> list[str]:
@@ -153,8 +151,8 @@ def folded_panels(views: Sequence[str]) -> list[str]:
 
 
 def _default_views(steps: Sequence[Step], at: int) -> tuple[str, ...]:
-    if steps[0].shows:
+    if steps[0].layout.shows:
         # The author has chosen what a beginner sees, so all of it stays open.
-        introduced = {part for step in steps[: at + 1] for part in step.shows}
+        introduced = {part for step in steps[: at + 1] for part in step.layout.shows}
         return tuple(panel for panel in PANELS if panel == "stage" or panel in introduced)
     return (*DEFAULT_VIEWS, "timeline") if any(act.rewinds for act in steps[at].acts) else DEFAULT_VIEWS

@@ -66,7 +66,8 @@ def _first_actions(scenario: Scenario) -> Iterator[Document]:
     for step in scenario.steps:
         if step.question is not None or any(act.rewinds for act in step.acts):
             return
-        fields = {"speed": step.pace, "auto": step.pace == 1, "pauses": True, "branch": "main", "position": None}
+        pace = step.playback.pace
+        fields = {"speed": pace, "auto": pace == 1, "pauses": True, "branch": "main", "position": None}
         yield from ({"type": "act", "request": 1, "text": act.text, **fields} for act in step.acts)
 
 

@@ -51,7 +51,7 @@ def present(hall: LectureHall, page: Page, frames: Frames) -> None:
     moves = hall.present(page, frames)
     assert not frames.faults, frames.report()
     assert "restart" not in moves
-    if hall.scenario.steps[0].begins_us is not None:
+    if hall.scenario.steps[0].playback.begins_us is not None:
         assert moves[0] == "act", "an action has started by itself, perhaps in both windows"
     splits = hall.document()["splits"]
     assert len(splits) == len(hall.scenario.questions)

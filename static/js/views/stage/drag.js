@@ -12,8 +12,8 @@ import { clamp, distance, distanceToHull } from "./geometry.js";
 /** The distance from its side at which a server is cut off, in timer radii. */
 const BREAKS_AT = 1;
 /**
- * The limits of the distance from another side at which a server joins it, in timer radii. Between them, it joins
- * halfway.
+ * A dragged server joins another side once it has covered half of the distance to it. These are the least and the
+ * greatest remaining distance at which that happens, in timer radii.
  */
 const JOINS_AT = { min: 1.6, max: 3.2 };
 

@@ -26,6 +26,7 @@ FOLDERS: Final = (
     "tests",
     "tools",
     ".ci",
+    ".github",
 )
 TEXT: Final = {".py", ".js", ".css", ".html", ".md", ".toml", ".json", ".yaml", ".raft", ".jsonl", ".lock", ".svg", ""}
 

@@ -25,11 +25,10 @@ def test_the_lock_files_are_current_and_pin_every_download():
 
 
 @pytest.mark.slow
-def test_the_workflow_passes_actionlint():
+@pytest.mark.parametrize("workflow", ["docs/operators/examples/pages.yml", ".github/workflows/ci.yml"])
+def test_the_workflow_passes_actionlint(workflow):
     program = find_actionlint() or pytest.skip(not_installed("actionlint"))
-    linted = subprocess.run(
-        [program, ROOT / "docs/operators/examples/pages.yml"], capture_output=True, text=True, check=False
-    )
+    linted = subprocess.run([program, ROOT / workflow], capture_output=True, text=True, check=False)
     assert (linted.returncode, linted.stdout) == (0, "")
 
 

@@ -81,7 +81,7 @@ def test_a_rule_of_figure_2_links_to_a_step_that_it_decides(item):
 def test_the_comparison_with_figure_16_has_the_simulators_results():
     text = plain_html(next(section.text for section in BOOK.pages["timeouts"].sections if section.id == "paper"))
     assert "our split is fitted" in text
-    assert f"Of our 100, {election_times(150, 0).count(None)} have no leader" in text
+    assert f"In {election_times(150, 0).count(None)} of our 100 trials, there's still no leader" in text
     assert f"287 ms. Ours is about {round(median(election_times(150, 5)), -1):.0f} ms" in text
     assert f"takes about {round(max(election_times(150, 50)), -1):.0f} ms" in text
     assert f"35 ms. Ours is about {round(mean(election_times(12, 12)), -1):.0f} ms" in text

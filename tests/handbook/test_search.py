@@ -98,7 +98,9 @@ def test_wordings_are_found_but_not_shown_and_figure_2_is_listed_once_with_its_b
     assert results["flapping"][0]["path"] == "/handbook/questions/timeout-too-short"
     assert "flapping" not in json.dumps(results["flapping"])
     rules = [hit for hit in results["when is votedFor cleared"] if hit["path"] == "/handbook/figure-2"]
-    assert [(hit["anchor"], hit["excerpt"]) for hit in rules] == [("new-vote", "Start each new term with a free vote.")]
+    assert [(hit["anchor"], hit["excerpt"]) for hit in rules] == [
+        ("new-vote", "Start each new term with no vote cast.")
+    ]
 
 
 @pytest.mark.slow

@@ -38,12 +38,12 @@ REMOVED = {
 """The goals and questions that were removed with a step or an action. Their points have gone to others."""
 OUTCOMES_PAGE = (Path(__file__).parents[2] / "docs/instructors/outcomes.md").read_text(encoding="utf-8")
 QUOTES = {
-    "what consensus is": "all of them decide on the same one of these values",
+    "what consensus is": "they all permanently agree on one of those values",
     "what linearizable means": "indistinguishable from one",
     "why linearizable operations need it": "a linearizable compare-and-set has solved consensus",
     "why automatic failover needs it": "needs consensus to choose one leader",
     "what FLP assumes": "no limit to how long it may take",
-    "what FLP states": "no deterministic consensus protocol can guarantee that it ever decides",
+    "what FLP states": "no deterministic consensus protocol can guarantee that it will ever decide",
     "how Raft gets round it": "it assumes partial synchrony",
     "from the request to the answer": "Each running follower wrote the entry to disk, then acknowledged it",
     "the followers' state machines": "applies the entries up to that index in order",
@@ -57,9 +57,9 @@ QUOTES = {
     "snapshot rate": "logs are compacted too early",
     "what a lease assumes": "bounded clock drift",
     "read-index or a lease": "Choose a lease only if",
-    "which side goes on": "only a side with a majority of all servers goes on",
+    "which side goes on": "only a side with a majority of all servers makes progress",
     "entries after healing": "uncommitted entries that conflict",
-    "odd sizes": "That is why odd sizes are preferred",
+    "odd sizes": "That's why odd sizes are preferred",
 }
 """The words with which a lesson states each part of an outcome."""
 ROWS = re.findall(r"^\| (\d) \| ([^|]+) \| (\S+) \| (\S+) `(\S+)` \|$", OUTCOMES_PAGE, re.MULTILINE)

@@ -15,10 +15,12 @@ BAD_INPUT: Final = 2
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
     """Register the subcommand and its arguments."""
     parser = commands.add_parser(
-        "bench", help="measure, and print a table", description="Measures; ratios count, seconds depend on the machine."
+        "bench",
+        help="measure, and print a table",
+        description="Runs benchmarks. Compare the ratios, because times depend on the machine.",
     )
     parser.add_argument(
-        "--rounds", type=whole_number(1, 100), default=3, metavar="N", help="how often each is measured (3)"
+        "--rounds", type=whole_number(1, 100), default=3, metavar="N", help="how many times to run each benchmark (3)"
     )
     parser.add_argument(
         "--grading",
@@ -72,7 +74,7 @@ def execute(args: argparse.Namespace) -> int:
         return check(args.histories)
     if args.against is not None:
         if args.grading is not None or args.program is not None:
-            print_error("orbital-raft: --against goes with neither --grading nor --program")
+            print_error("orbital-raft: --against can't be used with --grading or --program")
             return BAD_INPUT
         from app.cli.benchmarks.against import NoRevisionError
         from app.cli.benchmarks.against import main as compare

@@ -39,7 +39,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         "check-history",
         help="check a client history for linearizability",
         description=(
-            "Reads a history of Jepsen, Knossos, Maelstrom or Porcupine, or operations as JSON lines. "
+            "Reads a history from Jepsen, Knossos, Maelstrom or Porcupine, or operations as JSON lines. "
             "Exit code 0: linearizable, 1: not linearizable (prints a small counterexample), 2: bad input, "
             "3: not decided in time."
         ),
@@ -132,7 +132,7 @@ def _print_order(history: FileHistory, is_late: Callable[[], bool]) -> None:
 
     order = find_order(history.calls, history.values, is_late)
     if order is None:
-        history.notes.append("the time was not enough to find the order again; allow more with --seconds")
+        history.notes.append("there wasn't enough time to find the order again; allow more with --seconds")
         return
     print("one valid order:\n")
     for line in format_order(order, history):

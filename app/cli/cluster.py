@@ -33,7 +33,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
             "writes over HTTP. This is for learning: it uses loopback only, and the members are fixed. Exit code 0: "
             "nothing failed, 1: a server failed, a property is broken or a client was told something untrue, 2: bad "
             "usage, or the cluster cannot be started, 3: the history was not decided in time, 4: not tested, because "
-            "--faults could not complete its round. Options stand before PROGRAM."
+            "--faults could not complete its round. Options come before PROGRAM."
         ),
     )
     parser.add_argument("--servers", type=int, choices=(3, 5), default=3, help="the number of servers (3)")
@@ -56,7 +56,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         "--data", type=Path, metavar="DIR", help=f"the servers' disks ({DEFAULT_FOLDER}, and temporary with --faults)"
     )
     parser.add_argument("program", metavar="PROGRAM", nargs="?", help="your program")
-    parser.add_argument("arguments", metavar="ARG", nargs=argparse.REMAINDER, help="what it is started with")
+    parser.add_argument("arguments", metavar="ARG", nargs=argparse.REMAINDER, help="its arguments")
     parser.set_defaults(execute=execute)
 
 

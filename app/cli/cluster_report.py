@@ -27,16 +27,16 @@ def report_faults(cluster: Cluster, outcome: FaultRunResult) -> int:
     checks, untested = outcome.checks, outcome.untested.removesuffix(".")
     tell(
         "",
-        f"Confirmed writes: {outcome.writes:,}, which is {outcome.writes / outcome.duration_s:,.0f} a second.",
-        f"Longest outage: {outcome.longest_outage_s:.1f} s without a confirmed write.",
+        f"Acknowledged writes: {outcome.writes:,}, which is {outcome.writes / outcome.duration_s:,.0f} a second.",
+        f"Longest outage: {outcome.longest_outage_s:.1f} s without an acknowledged write.",
         *outcome.problems,
     )
     if outcome.lost:
         first, confirmed_s = outcome.lost[0].command, outcome.lost[0].completed / 1e6
-        says = f"The first appended {first.value!r} to {first.key}, and was confirmed at {confirmed_s:.3f} s."
+        says = f"The first appended {first.value!r} to {first.key}, and was acknowledged at {confirmed_s:.3f} s."
         tell(f"Lost writes: {len(outcome.lost):,}. {says}")
     elif outcome.lost is not None:
-        tell("Lost writes: none, also after a kill -9 of all servers.")
+        tell("Lost writes: none, even after a kill -9 of all servers.")
     code = report_history(FileHistory(outcome.calls), SEARCH_S).code if outcome.writes or not outcome.untested else 0
     tell(*_list_violations(checks), "", *_describe_coverage(outcome))
     if code == FAILED or outcome.problems or outcome.lost or checks.violations:
@@ -46,7 +46,7 @@ def report_faults(cluster: Cluster, outcome: FaultRunResult) -> int:
         tell(f"NOT TESTED: {untested}. This run says nothing about the program's safety.")
         code = NOT_TESTED
     elif code == 0:
-        tell("Passed. Such a run meets far fewer situations than orbital-raft test, and can miss a mistake.")
+        tell("Passed. This run covers far fewer situations than orbital-raft test and can miss a mistake.")
         return 0
     _leave_evidence(cluster, checks, outcome.lost[0].completed / 1e6 if outcome.lost else math.inf)
     return code
@@ -101,7 +101,7 @@ def _describe_coverage(outcome: FaultRunResult) -> list[str]:
     if checks.leaders:
         facts.append(f"{len(checks.leaders):,} election{'s' * (len(checks.leaders) > 1)} won")
     if outcome.writes:
-        facts.append(f"{outcome.messages / outcome.writes:,.1f} messages per confirmed write")
+        facts.append(f"{outcome.messages / outcome.writes:,.1f} messages per acknowledged write")
     lines.append(f"The record: {', '.join(facts)}.")
     return lines + _list_unchecked(checks) if outcome.writes else lines
 

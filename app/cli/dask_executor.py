@@ -89,7 +89,7 @@ def connect(address: str, requirement: Requirement | None = None) -> Iterator[Da
             threading.Thread(target=executor.watch_workers, args=(is_stopped,), daemon=True).start()
             yield executor
         except KilledWorker:
-            raise DaskError("one task ended several workers in a row; their logs say why") from None
+            raise DaskError("one task killed several workers in a row; their logs say why") from None
         except Exception as error:
             if isinstance(error, CancelledError) and executor is not None and executor.has_lost_workers:
                 raise DaskError(

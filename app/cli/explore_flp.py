@@ -36,7 +36,7 @@ def play(args: argparse.Namespace) -> int:
         except OSError as error:
             print_error(f"orbital-raft: --out: cannot write {path}: {error.strerror}")
             return 2
-        tell(f"Written to {path}, with the reason of every choice.")
+        tell(f"Written to {path}, with the reason for every choice.")
     return 0 if run.leader else NO_LEADER
 
 
@@ -45,8 +45,8 @@ def _summary(run: FlpRun) -> str:
     if run.leader:
         forced = sum(choice.forced for choice in run.choices)
         return (
-            f"S{run.leader} leads after {run.rounds} terms: {forced} of {delivered:,} messages had to arrive when the "
-            "adversary would have kept them."
+            f"S{run.leader} is the leader after {run.rounds} terms: {forced} of {delivered:,} messages had to arrive "
+            "when the adversary would have kept them."
         )
     left = f"{run.undelivered} are still held" if run.undelivered else "every one arrived"
     return (

@@ -41,8 +41,8 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         help="score traces of a lesson",
         description=(
             "Executes each trace again and scores every goal and question of its lesson by what happens. A trace that "
-            "is not verified scores nothing, and says why. Exit code 0: graded, 2: bad input; what could be read is "
-            "graded even so."
+            "is not verified scores nothing, and the result says why. Exit code 0: graded, 2: bad input; readable "
+            "files are still graded."
         ),
     )
     parser.add_argument(
@@ -59,23 +59,25 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         help="the share of the points for the generated problems in saved work; homework gives them 80 (0)",
     )
     parser.add_argument("--format", default="table", choices=FORMATS, dest="form", help="what to write (table)")
-    parser.add_argument("--out", metavar="PATH", help="where to (stdout); a folder where each student gets a file")
+    parser.add_argument(
+        "--out", metavar="PATH", help="the output file (stdout), or a folder if each student gets a file"
+    )
     add_lesson_options(parser)
     parser.add_argument(
         "--lesson-points", action="store_true", help="grade a lecture's or homework's export by whole lessons"
     )
     add_key_options(parser)
-    parser.add_argument("--names", action="store_true", help="call students by name; by default by pseudonyms")
+    parser.add_argument("--names", action="store_true", help="show students' names instead of pseudonyms")
     parser.add_argument("--roster", metavar="FILE", type=Path, help="CSV: participant,name,id,login,email of students")
     parser.add_argument(
-        "--gradebook", metavar="FILE", type=Path, help="with canvas-csv: an exported one to be filled in"
+        "--gradebook", metavar="FILE", type=Path, help="with canvas-csv: an exported gradebook to fill in"
     )
     parser.add_argument("--assignment", metavar="NAME", help="what the platform calls it (the title of the lesson)")
     parser.add_argument(
         "--replays", action="store_true", help="with html: a page that replays each trace beside it, and links to it"
     )
     parser.add_argument(
-        "--tests", action="store_true", help="grade your own reports of `orbital-raft test --json`, one a student"
+        "--tests", action="store_true", help="grade your own reports of `orbital-raft test --json`, one per student"
     )
     parser.add_argument(
         "--workers", type=whole_number(1, 64), default=0, metavar="N", help="processes (all processors)"
@@ -264,9 +266,7 @@ def _reports(sources: Sequence[Source], assignment: GradedLesson) -> tuple[list[
 
 def add_lesson_options(parser: argparse.ArgumentParser) -> None:
     """Add the options that `assignments_for` reads."""
-    parser.add_argument(
-        "--lessons-dir", metavar="DIR", type=Path, help="folder of lessons; those of the program if none"
-    )
+    parser.add_argument("--lessons-dir", metavar="DIR", type=Path, help="folder of lessons (the built-in ones)")
     parser.add_argument(
         "--rubric", metavar="FILE", type=Path, help="points and lateness, as YAML or JSON (the lesson's)"
     )
@@ -289,7 +289,7 @@ def assignments_for(chosen: argparse.Namespace, named: NamedRevisions | None = N
         rubric = rubric_in(chosen.rubric) if chosen.rubric is not None else None
         catalogue = _catalogue_for(chosen, named or {})
         if rubric is not None and chosen.lesson is None and len(catalogue.working) > 1:
-            raise FileError("a rubric is for one lesson; say with --lesson for which")
+            raise FileError("a rubric is for one lesson; name it with --lesson")
         history = history_in(chosen.data_dir, catalogue)
         if chosen.revision is None:
             return assignments_of(catalogue, chosen.lesson, rubric, history, named)
@@ -339,7 +339,7 @@ def _check_options(chosen: argparse.Namespace) -> None:
     if chosen.tests and (chosen.replays or chosen.lesson is not None):
         raise FileError("--tests grades reports, which have no lesson and no replay")
     if chosen.tests and chosen.cluster is not None:
-        raise FileError("--tests only reads reports, and needs no --cluster")
+        raise FileError("--tests only reads reports, and doesn't need --cluster")
     if chosen.replays and (chosen.form != "html" or chosen.out is None):
         raise FileError("--replays go beside the pages of --format html, into the folder of --out")
     if chosen.form not in PER_STUDENT_FORMATS:
@@ -379,7 +379,7 @@ def _write_each(chosen: argparse.Namespace, book: Book, naming: Naming, sources:
         _write(chosen.out, next(iter(files.values())))
         return
     if chosen.out is None:
-        raise FileError(f"{len(files)} students get a file each; say with --out into which folder")
+        raise FileError(f"{len(files)} students get a file each; name their folder with --out")
     folder = Path(chosen.out)
     _make_folder(folder)
     for name, text in files.items():

@@ -21,7 +21,7 @@ SEED_LIMIT: Final = 2**32
 NO_KEY: Final = "signatures will not be checked: give --data-dir or --key to put the server's key into the archive"
 KEY_INSIDE: Final = "the archive holds the server's key: keep it from students"
 OWNERSHIP_NOTE: Final = (
-    "traces that were recorded outside of a class do not say whose they are: they count for the student who hands "
+    "traces that were recorded outside of a class don't name their owner: they count for the student who hands "
     "them in, and the result says so"
 )
 
@@ -32,8 +32,8 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         "grade-package",
         help="write an autograder for Gradescope",
         description=(
-            "Writes a zip archive that Gradescope takes as the autograder of a lesson. It needs nothing installed. "
-            "With a key in it signatures are checked; then nobody but instructors may have the archive. With "
+            "Writes a zip archive that Gradescope takes as the autograder of a lesson. It has no dependencies. If it "
+            "contains a key, it checks signatures, and only instructors may have it. With "
             "--program the archive grades a Raft that students wrote: it builds their code and runs all stages."
         ),
     )
@@ -41,7 +41,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument("--out", metavar="PATH", help="where to (LESSON-autograder.zip)")
     add_lesson_options(parser)
     parser.add_argument(
-        "--roster", metavar="FILE", type=Path, help="CSV: participant,name,email; a trace must be one's own"
+        "--roster", metavar="FILE", type=Path, help="CSV: participant,name,email; students must submit their own traces"
     )
     add_key_options(parser)
     group = parser.add_argument_group("grading students' own Raft")
@@ -50,9 +50,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     group.add_argument("--build", metavar="COMMAND", help="builds what was handed in, in its folder")
     group.add_argument("--run", metavar="COMMAND", help="starts a server, in the same folder")
     group.add_argument("--packages", metavar="NAMES", help="Debian packages with the toolchain (its newest compiler)")
-    group.add_argument(
-        "--seed", type=int, metavar="N", help="what everything is drawn from (a new one for each archive)"
-    )
+    group.add_argument("--seed", type=int, metavar="N", help="the random seed (a new one for each archive)")
     group.add_argument("--schedules", type=int, default=200, metavar="N", help="schedules of faults a stage (200)")
     parser.set_defaults(execute=execute)
 
@@ -109,7 +107,7 @@ def _of_programs(args: argparse.Namespace) -> tuple[GradedLesson, bytes, Sequenc
     if args.lesson is not None or args.key is not None or args.data_dir is not None or args.roster:
         raise FileError("--program takes no lesson, roster or key: student code runs beside what is in the archive")
     if not run:
-        raise FileError("--program: say with --language or --run how a server is started")
+        raise FileError("--program: use --language or --run to say how to start a server")
     assignment = assignment_of_stages(rubric_in(args.rubric) if args.rubric is not None else None)
     seed = args.seed if args.seed is not None else secrets.randbelow(SEED_LIMIT)
     course = course_document(ProjectSetup(build, run, seed, args.schedules))

@@ -41,7 +41,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument("--out", metavar="PATH", default="scores.csv", help="where to write the scores (scores.csv)")
     parser.add_argument("--build", metavar="COMMAND", help="builds a hand-in, in its folder (as for its language)")
     parser.add_argument("--run", metavar="COMMAND", help="starts a server, in the same folder (as for its language)")
-    parser.add_argument("--seed", type=int, metavar="N", help="the source of every random draw (a new one each time)")
+    parser.add_argument("--seed", type=int, metavar="N", help="the random seed (a new one each time)")
     parser.add_argument("--schedules", type=int, default=200, metavar="N", help="schedules of faults a stage (200)")
     parser.add_argument(
         "--memory", type=int, default=MEMORY_MIB, metavar="MIB", help=f"for each process; 0 is no limit ({MEMORY_MIB})"

@@ -67,7 +67,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     record = tasks.add_parser(
         "record",
         help="turn a trace into a scenario",
-        description="Writes a trace as a scenario: set-up, solution, and a text for you to fill in.",
+        description="Writes a trace as a scenario: setup, solution, and a text for you to fill in.",
     )
     record.add_argument("trace", metavar="TRACE", help="a file from the lab, or from `run --trace`")
     record.add_argument(
@@ -84,14 +84,12 @@ def _add_selection(task: argparse.ArgumentParser) -> None:
         type=Path,
         help="folder of lessons, of one lesson or of one scenario; the built-in lessons if not given",
     )
-    task.add_argument(
-        "--only", metavar="NAME", help="one scenario, or one lesson, by its name in addresses: an-election"
-    )
+    task.add_argument("--only", metavar="NAME", help="one scenario, or one lesson, by its name in URLs: an-election")
 
 
 def _size(text: str) -> tuple[int, int]:
     if not (found := re.fullmatch(r"([1-9]\d{2,3})x([1-9]\d{2,3})", text)):
-        raise argparse.ArgumentTypeError(f"{text!r} is no size in pixels, such as 1280x720")
+        raise argparse.ArgumentTypeError(f"{text!r} is not a size in pixels, such as 1280x720")
     return int(found[1]), int(found[2])
 
 

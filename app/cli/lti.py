@@ -20,7 +20,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         "lti",
         help="register learning platforms (LTI 1.3)",
         description="Registers the learning platforms whose courses may open the lab. A running server notices within "
-        "a second. Its page /lti lists what the platform has to know.",
+        "a second. Its page /lti lists what the platform needs.",
     )
     tasks = parser.add_subparsers(title="tasks", metavar="TASK", required=True)
     add = tasks.add_parser("add", help="register a platform, or change its registration")
@@ -60,7 +60,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     remove = tasks.add_parser("remove", help="remove a platform's registration")
     remove.add_argument("name", metavar="NAME")
     remove.set_defaults(execute=remove_platform)
-    key = tasks.add_parser("new-key", help="publish another key, which signs from tomorrow on")
+    key = tasks.add_parser("new-key", help="publish another key, which is used starting tomorrow")
     key.set_defaults(execute=new_key)
     for task in (add, invite, listed, remove, key):
         task.add_argument("--data-dir", metavar="DIR", help="the server's folder (as for serve)")
@@ -147,7 +147,7 @@ def new_key(args: argparse.Namespace) -> int:
         SigningKeys(_data_dir(args)).rotate()
     except (OSError, ValueError) as error:
         return _fail(str(error))
-    tell("The new key is published now, and signs from tomorrow on.")
+    tell("The new key is published now and will be used starting tomorrow.")
     return 0
 
 

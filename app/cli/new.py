@@ -20,7 +20,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     """Register the subcommand and its arguments."""
     parser = commands.add_parser(
         "new",
-        help="begin your own Raft, in a language of your choice",
+        help="start your own Raft, in a language of your choice",
         description=(
             "Writes a project that answers every line of `orbital-raft test` and does nothing yet: one empty function "
             "for each thing that can happen to a server. It builds without downloading anything."
@@ -47,7 +47,7 @@ def execute(args: argparse.Namespace) -> int:
         return BAD_INPUT
     folder: Path = args.folder
     if folder.exists() and (not folder.is_dir() or any(folder.iterdir())):
-        print_error(f"orbital-raft: {folder} is there already, and not empty; name a new folder")
+        print_error(f"orbital-raft: {folder} already exists and isn't empty; name a new folder")
         return BAD_INPUT
     starter = data_folder(STARTERS) / "starters" / args.language
     try:

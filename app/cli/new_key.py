@@ -17,7 +17,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         description="Prints a new instructor key. The old key stops working, and so do the sign-ins that used it. "
         "The server can keep running, and all lectures and courses stay.",
     )
-    parser.add_argument("--config", metavar="FILE", help="the server's file of settings (as for serve)")
+    parser.add_argument("--config", metavar="FILE", help="the server's settings file (as for serve)")
     parser.add_argument("--data-dir", metavar="DIR", help="the server's folder (as for serve)")
     parser.add_argument("--database", metavar="URL", help="the servers' PostgreSQL database (as for serve)")
     parser.set_defaults(execute=execute)

@@ -41,7 +41,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         "--class",
         dest="for_class",
         action="store_true",
-        help="listen on the network, and print an address and a QR code for the phones of a class",
+        help="listen on the network, and print an address and a QR code for students' phones",
     )
     parser.add_argument(
         "--program",
@@ -130,7 +130,7 @@ def _serve_on_database(settings: Settings, args: argparse.Namespace) -> int:
         print_error("orbital-raft: several processes need --database postgresql://..., because SQLite has one writer")
         return 2
     if args.program is not None:
-        print_error("orbital-raft: --program is for one server on your own machine, and does not go with --database")
+        print_error("orbital-raft: --program is for one server on your own machine, and can't be used with --database")
         return 2
     try:
         from app.server.shared_database_server import serve

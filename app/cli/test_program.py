@@ -54,9 +54,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument("--no-crashes", action="store_true", help="restart no server, for a program without a disk")
     parser.add_argument("--keep-going", action="store_true", help="run every check, even if the program hangs")
     count, seed = whole_number(1, 1_000_000), whole_number(0, 2**32)
-    parser.add_argument(
-        "--seed", type=seed, default=DEFAULT_SEED, metavar="N", help="what everything is drawn from (1)"
-    )
+    parser.add_argument("--seed", type=seed, default=DEFAULT_SEED, metavar="N", help="the random seed (1)")
     parser.add_argument(
         "--schedules", type=count, default=DEFAULT_SCHEDULES, metavar="N", help="schedules of faults a stage (200)"
     )
@@ -67,10 +65,10 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     afterwards = parser.add_mutually_exclusive_group()
     afterwards.add_argument("--watch", action="store_true", help="test the project again whenever a file is saved")
     afterwards.add_argument("--lab", action="store_true", help="open the first failure in the lab, run by PROGRAM")
-    afterwards.add_argument("--replay", metavar="SCRIPT", help="instead, play one script and tell it line by line")
+    afterwards.add_argument("--replay", metavar="SCRIPT", help="instead, replay one script and print it line by line")
     parser.add_argument(MIT, dest="mit", metavar="FOLDER", help="instead of PROGRAM, a solution of MIT's Raft lab")
     parser.add_argument("program", metavar="PROGRAM", nargs="?", help="your program (the project in this folder)")
-    parser.add_argument("arguments", metavar="ARG", nargs=argparse.REMAINDER, help="what it is started with")
+    parser.add_argument("arguments", metavar="ARG", nargs=argparse.REMAINDER, help="its arguments")
     parser.set_defaults(execute=execute, parser=parser)
 
 

@@ -23,7 +23,9 @@ def print_sweep(name: str, outcome: Outcome, position: int, chosen: int | None) 
     names = {each.position: f"{each.position} ({each.name})" for each in subjects}
     subject = next((each for each in subjects if chosen in (None, each.position)), None)
     if subject is None:
-        print_error(f"{name}: event {chosen} is no subject near this action. Choose from: {', '.join(names.values())}")
+        print_error(
+            f"{name}: event {chosen} isn't a subject near this action. Choose from: {', '.join(names.values())}"
+        )
         return False
     sweep = Sweep(run, gesture, subject)
     finish(sweep.fill())

@@ -160,6 +160,6 @@ def json_object(line: str) -> Fields | None:
         if at > 0:
             return None
         shown = line if len(line) <= 60 else f"{line[:57]}..."
-        advice = "print each line at once, while you hold a lock"
+        advice = "print each line in one call, while you hold a lock"
         raise ValueError(f"{shown!r} is not JSON, though it begins like it; {advice}") from None
     return found if isinstance(found, dict) else None

@@ -148,7 +148,7 @@ class ObservedReaction:
         log = self.node.change_log()
         if change.first > log.last_index + 1:
             says = f"the log of {self.seen.node} ends at {log.last_index}, and this tells it from {change.first} on"
-            raise LogError(self.seen.line, f"{says}; tell what stands between, or a 'snapshot'")
+            raise LogError(self.seen.line, f"{says}; report the entries in between, or a 'snapshot'")
         skipped = max(0, log.base_index + 1 - change.first)
         first = change.first + skipped
         same = first - 1

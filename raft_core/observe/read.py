@@ -20,7 +20,7 @@ from raft_core.observe.suggest import first_matching_line, shortened, suggested
 
 EXAMPLE: Final = '{"node":"n1","term":1,"role":"candidate"}'
 ADVICE: Final = (
-    "Print JSON lines, or say with a pattern where the server stands in a line. "
+    "Print JSON lines, or use a pattern to say where the server's name is in a line. "
     "If the lines do not name the server that prints them, add its name first: sed 's/^/S1 /'"
 )
 _GROUP_ID: Final = re.compile(r"\b(?:region_id|group_id|raft_group|gid|channel)[=:] ?(\w+)")

@@ -79,8 +79,8 @@ def _election(end: _End, leader: Node | None) -> str:
     if len(end.logging_servers) == 1 and end.at_least and len(end.nodes) == 1:
         return _alone(end, candidates, leader)
     if candidates and not end.has_votes and end.is_partial:
-        stand = f"{end.named(node.id for node in candidates)} {'stands' if len(candidates) == 1 else 'stand'}"
-        return f"{stand} for election in term {end.term}. The log shows no votes, so it cannot tell why nobody has won."
+        who = end.named(node.id for node in candidates) + (" are candidates" if candidates[1:] else " is a candidate")
+        return f"{who} in term {end.term}. The log shows no votes, so it cannot tell why nobody has won."
     if not candidates:
         # In a partial log, the leader may be a server whose lines are missing.
         if leader is not None or (end.is_partial and (end.at_least or len(end.known_term) < len(end.nodes))):
@@ -89,9 +89,9 @@ def _election(end: _End, leader: Node | None) -> str:
             return (
                 f"No majority has granted the pre-vote of {end.named(node.id for node in asking)} (dissertation 9.6)."
             )
-        nobody = f"Nobody leads term {end.term} and nobody" if end.term else "Nobody"
-        rule = "A server does when its election timeout ends without a word from a leader (5.2)"
-        return f"{nobody} stands for election. {rule}."
+        nobody = f"Term {end.term} has no leader, and nobody" if end.term else "Nobody"
+        rule = "A server starts one when it times out without hearing from a leader (5.2)"
+        return f"{nobody} starts an election. {rule}."
     votes = {node.id: _votes_for(end, node) for node in candidates}
     elected = next((node for node in candidates if len(votes[node.id]) >= end.needed and not end.at_least), None)
     if elected is not None:
@@ -107,9 +107,9 @@ def _election(end: _End, leader: Node | None) -> str:
     have = votes[candidate.id]
     others = [node for node in end.nodes if node.id not in have]
     why = end.grouped(others, lambda node: _no_vote(end, node, candidate))
-    stands = f"{end.names[candidate.id]} stands for election in term {end.term}"
+    running = f"{end.names[candidate.id]} is a candidate in term {end.term}"
     votes_had = "1 vote" if len(have) == 1 else f"{len(have)} votes"
-    return f"{stands}. It has {votes_had} and needs {end.at_least}{end.needed} (5.2){': ' if why else ''}{why}."
+    return f"{running}. It has {votes_had} and needs {end.at_least}{end.needed} (5.2){': ' if why else ''}{why}."
 
 
 def _alone(end: _End, candidates: list[Node], leader: Node | None) -> str:
@@ -169,8 +169,8 @@ def _commit(end: _End, leader: Node) -> str:
         return _replication(end, leader, own[0])
     if backed and not ready:
         entry, holders = _entry(leader, backed[-1]), end.named(end.holders(leader, backed[-1]))
-        rule = f"a leader commits by counting only entries of its own term, which is {term} (5.4.2)"
-        return f"{entry} is on {holders}, but {rule}. An entry of term {term} on a majority would commit it too."
+        rule = f"a leader commits by counting only entries from its own term, which is {term} (5.4.2)"
+        return f"{entry} is on {holders}, but {rule}. An entry from term {term} on a majority would commit it too."
     return _replication(end, leader, waiting[0]) if waiting and not ready else ""
 
 

@@ -47,7 +47,7 @@ def number_of(value: object) -> int:
     try:
         return int(str(value))
     except ValueError:
-        raise ValueError(f"{str(value)!r} stands where a term or an index is expected") from None
+        raise ValueError(f"{str(value)!r} appears where a term or an index is expected") from None
 
 
 def role_of(value: object) -> str:

@@ -67,24 +67,24 @@ class Acknowledgements:
             return ""
         if (term := node.log.term_at(index)) != was.current_term:
             return (
-                f"Entry {index} is of term {term}. A leader counts replicas only for entries of its own term (5.4.2)."
+                f"Entry {index} is from term {term}. A leader counts replicas only for its own term's entries (5.4.2)."
             )
         for reply in self._stale.get(key, ()):
             if reply.match_index >= index > self._match[key].get(reply.source, 0):
                 was_counted = reply.source in self._find_earlier_copies(was, index)
                 also = " It also sets every matchIndex to 0 after each election." if was_counted else ""
                 return (
-                    f"{SERVER_NAMES[reply.source]} acknowledged index {index} only in term {reply.term}, for another "
-                    f"entry. A leader ignores replies of earlier terms (5.1).{also}"
+                    f"{SERVER_NAMES[reply.source]} acknowledged index {index} only in term {reply.term}, for a "
+                    f"different entry. A leader ignores replies from earlier terms (5.1).{also}"
                 )
-        initial = "A new leader sets every matchIndex to 0, and not to its last index (Figure 2, State)."
+        initial = "A new leader sets every matchIndex to 0, not to its last index (Figure 2, State)."
         initial = initial if index <= self._elected_with.get(key, 0) else ""
         if not _lacks_one_copy(node, self._match[key]):
             return initial
         if peers := self._find_earlier_copies(was, index):
             return (
-                f"{SERVER_NAMES[peers[0]]} acknowledged index {index} only when {node.name} led an earlier term. A "
-                "leader sets every matchIndex to 0 after each election (Figure 2, State)."
+                f"{SERVER_NAMES[peers[0]]} acknowledged index {index} only when {node.name} was leader of an earlier "
+                "term. A leader sets every matchIndex to 0 after each election (Figure 2, State)."
             )
         size = len(node.configuration.voters)
         count = f"Entry {index} is one copy short of a majority, which is {majority(size)} of {size} servers (5.3)."
@@ -106,14 +106,14 @@ class Acknowledgements:
         peers = [peer for peer in voters if peer != node.id and self._is_clear(was, peer)]
         known = [f"{match.get(peer, 0)} for {SERVER_NAMES[peer]}" for peer in peers]
         if row.what == "commitIndex" and node.commit_index > was.commit_index and known:
-            sentences.append(f"By the replies of this term, matchIndex has to be {', '.join(known)}.")
+            sentences.append(f"Based on this term's replies, matchIndex has to be {', '.join(known)}.")
         if (index := node.configurations[-1][0]) > was.commit_index:
             sentences.append(
                 f"The voters are {server_names(voters)}, from index {index}: a server uses the latest configuration in "
                 "its log, committed or not (dissertation 4.1)."
             )
         elif index:
-            sentences.append(f"By the latest configuration, the voters are {server_names(voters)}.")
+            sentences.append(f"In the latest configuration, the voters are {server_names(voters)}.")
         return " ".join(sentences)
 
     def _find_earlier_copies(self, leader: Node, index: int) -> list[ServerId]:

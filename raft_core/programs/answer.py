@@ -102,7 +102,7 @@ def read_answer(text: str) -> ProgramAnswer:
     except (ValueError, RecursionError):
         raise NotJsonError(failures.NOT_JSON()) from None
     if not isinstance(said, dict):
-        raise AnswerFormatError("its answer is JSON, but no object; the shortest legal answer is {}")
+        raise AnswerFormatError("its answer is JSON, but not an object; the shortest legal answer is {}")
     answer = ProgramAnswer()
     for name, value in said.items():
         read = _FIELDS.get(name)

@@ -11,11 +11,11 @@ from raft_core.role import LEADER
 
 NEVER_DECREASES: Final = "commitIndex must never decrease (Figure 2, State)."
 _AT_START: Final = (
-    "A saved entry need not be committed. A server starts with commitIndex at 0 or at its snapshot, unless it has "
-    "saved commitIndex too (Figure 2, State)."
+    "A saved entry isn't necessarily committed. A server starts with commitIndex at 0 or at its snapshot, unless it "
+    "has saved commitIndex too (Figure 2, State)."
 )
 _AS_NEW_LEADER: Final = (
-    "A new leader has no acknowledgement yet, so every matchIndex is 0, and its own copy is no majority (5.3)."
+    "A new leader has no acknowledgments yet, so every matchIndex is 0, and its own copy isn't a majority (5.3)."
 )
 
 

@@ -162,14 +162,12 @@ def _run_reference(
 def _compare_pre_vote_reply(before: Node, after: Node, reply: PreVoteReply, voter: Node) -> list[Compared]:
     """Compare the parts of handling a reply that all designs of pre-votes share."""
     if before.role.kind != LEADER and after.role.kind == LEADER and len(before.configuration.voters) > 1:
-        rule = (
-            "A pre-vote is no vote. The election that follows begins with only the candidate's own (dissertation 9.6)."
-        )
+        rule = "A pre-vote isn't a vote. The election starts with only the candidate's own vote (dissertation 9.6)."
         return [Compared("role", "leader", "candidate", rule=rule)]
     # Some designs repeat the request's term in a refusal, although it has not begun.
     is_newer = before.current_term < reply.term <= voter.current_term
     if before.role.kind == PRE_CANDIDATE and not reply.vote_granted and is_newer:
-        rule = "A server adopts the newer term of a refused pre-vote (5.1)."
+        rule = "A server adopts a newer term from a pre-vote refusal (5.1)."
         return [Compared("currentTerm", str(after.current_term), str(reply.term), rule=rule)]
     return []
 

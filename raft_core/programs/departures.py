@@ -22,7 +22,7 @@ DECIDES: Final[dict[str, tuple[str, ...]]] = {
 }
 """The rules that determine each compared value."""
 REMOVED_CANDIDATE: Final = (
-    "A server that the latest configuration removes still stands for election until it knows that to be committed, "
+    "A server that the latest configuration removes still starts elections until it knows the removal is committed, "
     "without counting its own vote (dissertation 4.2.2)."
 )
 VOTE_RULE: Final = "A server stores the candidate as its vote, so that it refuses all others in that term (5.2)."
@@ -54,7 +54,7 @@ def describe_difference(row: Compared) -> str:
         return f"Your program sent a snapshot with the data {row.yours}, but that snapshot had {row.reference}"
     if row.what.endswith(SENT):
         name = row.what.removesuffix(SENT) + (f" {row.index}" if row.index else "")
-        return f"Your program sent {row.yours} as {name}, but by its own state that is {row.reference}"
+        return f"Your program sent {row.yours} as {name}, but its own state says {row.reference}"
     source = "the paper" if row.rule else "Figure 2"
     usual = f"Your program's {row.what} is {row.yours}, but by {source} it is {row.reference}"
     return _SENTENCES.get((row.what, row.yours), usual)
@@ -83,8 +83,10 @@ def explain_missing_vote(exchange: Exchange, comparison_of_logs: str) -> str:
         return f"A new term clears votedFor, which was {name} in term {was.current_term} (Figure 2, State)."
     if not exchange.sent:
         rule = "goes on to handle the request that brought it a newer term" if has_new_term else "answers a request"
-        return f"It sent no reply. A server {rule} (Figure 2)."
-    return f"The request's term is current, and {node.name} has voted for no other server in it. {comparison_of_logs}"
+        return f"It didn't reply. A server {rule} (Figure 2)."
+    return (
+        f"The request's term is current, and {node.name} hasn't voted for any other server in it. {comparison_of_logs}"
+    )
 
 
 def explain_follower_commit(exchange: Exchange, request: AppendEntries) -> str:
@@ -95,7 +97,7 @@ def explain_follower_commit(exchange: Exchange, request: AppendEntries) -> str:
         is_literal = request.leader_commit > before and after == last_new
         return LITERAL_STEP_5 if is_literal else NEVER_DECREASES
     if any(isinstance(reply, AppendEntriesReply) and not reply.success for reply in exchange.sent):
-        return "A follower takes no commitIndex from a request that it refuses (Figure 2, AppendEntries, step 2)."
+        return "A follower doesn't update commitIndex from a request that it refuses (Figure 2, AppendEntries, step 2)."
     if after > last_new:
         return (
             f"A follower commits no further than the request's last new entry, here index {last_new}. Its own entries "
@@ -111,8 +113,8 @@ def explain_late_commit(row: Compared, exchange: Exchange) -> str:
     node = exchange.after
     itself = f", {node.name} itself included" if node.configuration.is_voter(node.id) else ""
     return (
-        f"Entry {row.reference} is of the leader's term, and a majority of {server_names(node.configuration.voters)} "
-        f"has it{itself}. That commits it and all entries before it, whatever their terms (5.3, 5.4.2)."
+        f"Entry {row.reference} is from the leader's term, and a majority of {server_names(node.configuration.voters)} "
+        f"has it{itself}. That commits it and all entries before it, regardless of their terms (5.3, 5.4.2)."
     )
 
 
@@ -122,22 +124,24 @@ def explain_difference(row: Compared, cause: object, was_in: int) -> str:
         return "A candidate restarts its election timer, so that a failed election is repeated (Figure 2, Candidates)."
     if row.what == TIMER:
         return (
-            "A server restarts its election timer when it grants a vote or hears from the current leader, and at no "
-            "other request (Figure 2, Followers)."
+            "A server restarts its election timer when it grants a vote or hears from the current leader, but not on "
+            "any other request (Figure 2, Followers)."
         )
     if cause is None and (row.yours, row.reference) == ("leader", "candidate"):
-        return "A new candidate has only its own vote, which is no majority. Votes of earlier terms do not count (5.2)."
+        return (
+            "A new candidate has only its own vote, which isn't a majority. Votes from earlier terms don't count (5.2)."
+        )
     if cause is None and row.what == "currentTerm":
-        return "Each election timeout begins a new term, also for a server that is a candidate already (5.2)."
+        return "Each election timeout starts a new term, even if the server is already a candidate (5.2)."
     if cause is None and row.what == "votedFor":
-        return "A new candidate votes for itself, and has to record that vote like any other (5.2)."
+        return "A new candidate votes for itself and has to record that vote like any other (5.2)."
     if row.what == "matchIndex":
         return "A request proves that the logs match up to its last entry, and no further (5.3)."
     if row.what == "votedFor" and isinstance(cause, Carrier) and not isinstance(cause, RequestVote):
         return "A newer term clears votedFor, and nothing else does (Figure 2, State)."
     if row.what == "log":
         return (
-            "A follower removes entries only from the first one that conflicts with a new one, and appends those that "
+            "A follower removes entries only from the first one that conflicts with a new one, and appends the ones "
             "it lacks, unchanged (Figure 2, AppendEntries, steps 3 and 4)."
         )
     if not isinstance(cause, Carrier) or row.what not in ("currentTerm", "role"):
@@ -145,11 +149,11 @@ def explain_difference(row: Compared, cause: object, was_in: int) -> str:
     if cause.term > was_in:
         return "A request or reply with a newer term makes a server a follower in that term (Figure 2, All Servers)."
     if cause.term < was_in:
-        return "A message of an older term changes nothing (5.1)."
+        return "A message from an older term doesn't change anything (5.1)."
     if isinstance(cause, AppendEntries):
         return "A candidate that hears from the leader of its term becomes a follower (Figure 2, Candidates)."
     if (row.yours, row.reference) == ("follower", "candidate"):
-        return "A server stays a candidate until it wins, hears from a leader, or its timer runs out (5.2)."
+        return "A server stays a candidate until it wins, hears from a leader, or times out (5.2)."
     return ""
 
 
@@ -167,5 +171,5 @@ def find_clause(verdicts: Sequence[Verdict], name: str) -> str:
                     says = says.replace(" needed", f" {_COUNTED[rule]} needed")
                 return f"{says} ({deciding.citation})."
     if name == "commitIndex":
-        return "A leader commits the highest index of its own term that a majority has acknowledged (5.3)."
+        return "A leader commits the highest index from its own term that a majority has acknowledged (5.3)."
     return ""

@@ -33,11 +33,11 @@ REPEATS: Final = 3
 REQUIRED: Final = "required"
 """The reference's value for a duty, which a program either fulfils or omits."""
 _RULES: Final = {
-    "election timer": "The election timer of a follower or candidate is always running (5.2).",
-    "heartbeat timer": "A leader repeats its heartbeats, and a timer runs out only once (5.2).",
-    "reply": "A server replies to each request of its term (Figure 2).",
+    "election timer": "A follower's or candidate's election timer is always running (5.2).",
+    "heartbeat timer": "A leader repeats its heartbeats, and a timer expires only once (5.2).",
+    "reply": "A server replies to each request in its current term (Figure 2).",
     "vote request": "A candidate sends RequestVote to all other servers (Figure 2, Candidates).",
-    "heartbeat": "A leader sends AppendEntries to each server, and repeats that when idle (Figure 2, Leaders).",
+    "heartbeat": "A leader sends AppendEntries to each server and repeats it when idle (Figure 2, Leaders).",
     "new entries": "A leader sends a follower the entries from its nextIndex on (Figure 2, Leaders).",
     "nextIndex": "After a success, a leader raises nextIndex to matchIndex + 1, and keeps it above matchIndex (5.3).",
     "matchIndex": "A reply raises matchIndex to the end of the entries or the snapshot that it answers, whatever the "
@@ -45,9 +45,9 @@ _RULES: Final = {
     "retry": "If a follower refuses, the leader lowers its nextIndex and tries again (Figure 2, Leaders).",
     "leaderCommit": "AppendEntries carries the leader's commitIndex (Figure 2).",
     "applying": "While commitIndex > lastApplied, a server applies the next entry (Figure 2, All Servers).",
-    "new entry": "A leader appends a command, or a change that is allowed, to its log (5.3, dissertation 4.1).",
+    "new entry": "A leader appends a command, or an allowed change, to its log (5.3, dissertation 4.1).",
     "snapshot": "A server replaces its log with a newer snapshot, its own or the leader's (7).",
-    "decision": "The only voter of the latest configuration is a majority, and needs no reply (dissertation 4.1).",
+    "decision": "The only voter of the latest configuration is a majority by itself (dissertation 4.1).",
     "stepping down": "A leader that has removed itself steps down once that is committed (dissertation 4.2.2).",
 }
 _REPEATED: Final = ("new entries", "nextIndex", "matchIndex", "retry", "leaderCommit", "heartbeat")
@@ -136,7 +136,9 @@ class Duties:
         if duty in _AT_REPLY:
             reply = self._progress[node.id, node.current_term, peer].blamed_reply or exchange
             return Deviation(reply, row, omitted, rule, f"no {duty}", is_cautious=True)
-        headline = f"{node.name} leads, but doesn't keep sending heartbeats." if duty == "heartbeat timer" else ""
+        headline = (
+            f"{node.name} is the leader but doesn't keep sending heartbeats." if duty == "heartbeat timer" else ""
+        )
         kind, refusal = f"no {duty}", exchange.cause
         if duty == "retry" and isinstance(refusal, AppendEntriesReply) and _may_mislead(refusal, 1):
             # This leader is not meant to decrement nextIndex, so a script's advice about that does not apply.
@@ -210,7 +212,7 @@ class Duties:
         if not index <= known < node.log.last_index:
             yield "new entries", peer, ""
         elif not progress.follows_snapshot:
-            instead = f"sent {SERVER_NAMES[peer]} a snapshot up to index {index}, and not entry {known + 1}"
+            instead = f"sent {SERVER_NAMES[peer]} a snapshot up to index {index}, not entry {known + 1}"
             yield "new entries", peer, f"{instead}, then or later"
         elif self._continues_snapshots:
             yield "nextIndex", peer, progress.setback

@@ -51,7 +51,7 @@ class EqualTimeouts:
         if len(splits) >= MIN_DRAWS and len(set(draws := self._draws[node.id])) == MIN_DRAWS:
             tied = {server: first for server, first in splits[0].items() if self._draws[server] == draws}
             if len(tied) > 1:
-                return self._report(tied, "from their start on, so they have the same seed", draws)
+                return self._report(tied, "since they started, so they have the same seed", draws)
         return None
 
     def _report(self, candidacies: dict[ServerId, Exchange], when: str, timeouts: list[int]) -> Deviation:

@@ -50,10 +50,10 @@ class Exchange:
             return f"received {message} from {SERVER_NAMES[cause.source]}"
         return {
             "start": "restarted" if self.before.current_term else "started",
-            "timer": f"had its {self.timer} timer run out",
+            "timer": f"had its {self.timer} timer expire",
             "request": "received a client's command",
             "snapshot": "was asked to take a snapshot",
-            "change": "was asked to change the members",
+            "change": "was asked to change the membership",
         }.get(self.input_kind, "received a message")
 
 

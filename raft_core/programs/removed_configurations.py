@@ -16,7 +16,7 @@ from raft_core.programs.requirements import SENT
 _RULE: Final = (
     "When a configuration is removed from the log, a server goes back to the previous one (dissertation 4.1)."
 )
-_SNAPSHOT_RULE: Final = "A snapshot stores the configuration as of its last entry, and no earlier or later one (7)."
+_SNAPSHOT_RULE: Final = "A snapshot stores the configuration as of its last entry, not an earlier or later one (7)."
 SNAPSHOT_SERVERS: Final = "snapshot's servers"
 SERVERS_SENT: Final = SNAPSHOT_SERVERS + SENT
 _LOAD_RULE: Final = "Does it save the servers with its snapshot, and load them when it starts (7)?"

@@ -33,13 +33,13 @@ SENT: Final = " sent"
 DATA_SENT: Final = "data" + SENT
 APPLIED: Final = "next applied index"
 _INSTALL: Final = (
-    "A follower installs a snapshot of the current leader if it ends after commitIndex. It keeps the later entries if "
-    "it has the snapshot's last entry, and otherwise discards its log (Figure 13)."
+    "A follower installs a snapshot from the current leader if it ends after commitIndex. It keeps the later entries "
+    "if it has the snapshot's last entry, and otherwise discards its log (Figure 13)."
 )
 _TAKE: Final = "A snapshot has the index and term of the last entry that it replaces. All later entries stay (7)."
 _APPEND: Final = "Apart from a leader's requests, a log changes only when its leader appends in its own term (5.3)."
 _CHANGE: Final = (
-    "A leader refuses a change until the previous one and an entry of its own term are committed (dissertation 4.1)."
+    "A leader refuses a change until the previous one and an entry from its own term are committed (dissertation 4.1)."
 )
 _REQUEST: Final = (
     "AppendEntries has the index and term of an entry in the leader's log, the entries right after that one, and the "
@@ -145,7 +145,7 @@ def _check_change(exchange: Exchange) -> Iterator[Compared]:
 def _check_first_role(exchange: Exchange) -> Iterator[Compared]:
     node = exchange.after
     if exchange.moment.starts and node.role.kind == LEADER and len(node.configuration.voters) > 1:
-        yield Compared("role", "leader", "follower", rule="A server starts as a follower, also after a crash (5.2).")
+        yield Compared("role", "leader", "follower", rule="A server starts as a follower, even after a crash (5.2).")
 
 
 def may_change_members(leader: Node) -> bool:
@@ -158,7 +158,7 @@ def _check_applying(exchange: Exchange, player: Player) -> Iterator[Compared]:
     node, answer = exchange.after, exchange.moment.answer
     if answer.apply:
         first, due = answer.apply[0].index, (answer.restore[0] if answer.restore else exchange.before.last_applied) + 1
-        rule = "A server applies each entry once, in the order of the log (Figure 2, All Servers)."
+        rule = "A server applies each entry once, in log order (Figure 2, All Servers)."
         if node.snapshot.index and due == node.snapshot.index + 1:
             rule += " Restoring a snapshot sets lastApplied to its index (Figure 13)."
         elif due == 1:

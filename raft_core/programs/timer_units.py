@@ -46,7 +46,7 @@ class TimerUnits:
         self._is_reported = True
         span = exchange.moment.answer.timers[name] or usual
         row = Compared(f"{name} timer", format_span(*span), format_span(*usual))
-        differs = f"Your program set the {name} timer to {row.yours}, and not to {row.reference}"
+        differs = f"Your program set the {name} timer to {row.yours}, not to {row.reference}"
         given = f"{'heartbeat interval' if name == 'heartbeat' else 'election timeout'} that the server starts with"
         rule = f"Times are in microseconds, so {usual[0] / 1000:g} ms is {usual[0]}. Use the {given}, unchanged."
         headline = f"{exchange.after.name}'s {name} timer is far too short." if kind == TOO_SHORT else ""

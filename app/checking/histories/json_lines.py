@@ -68,10 +68,10 @@ def _fields(line: str) -> dict[str, Any]:
 
 def _json_hint(line: str) -> str:
     if line in ("[", "]") or line.endswith(","):
-        return ": write one object a line, without [ ] around them and without commas between them"
+        return ": write one object per line, without [ ] around them and without commas between them"
     if line in ("{", "}"):
         return ": write the whole object in one line"
-    return ": names and texts stand in double quotes" if "'" in line and '"' not in line else ""
+    return ": put names and strings in double quotes" if "'" in line and '"' not in line else ""
 
 
 def _call(op: str, fields: dict[str, Any]) -> Call:
@@ -148,7 +148,7 @@ def _refuse_overlaps(calls: list[tuple[int, Call]]) -> None:
         if call.invoked < until:
             raise BadLineError(
                 f"{line}: {call.client} begins this at {call.invoked} us, and what it does in line {other} ends at "
-                f"{until} us; a client does one thing at a time. Give what runs at the same time another client, such "
+                f"{until} us; a client does one thing at a time. Give concurrent operations different clients, such "
                 f'as "client":"{call.client}-2"'
             )
         if call.completed >= until:

@@ -121,10 +121,10 @@ def _failed_write_hint(counterexample: Counterexample, history: FileHistory) -> 
         if invoked < call.completed and writes(command) and written.isdisjoint({command.value, value}):
             wrote = f"Only an operation marked :fail wrote {format_value(command.value)} ({history.unit} {invoked})."
             if refusal := next((name for name in REFUSALS if name in error), None):
-                return f"{wrote} The system refused it with {refusal}, and it took effect all the same. That is a bug."
+                return f"{wrote} The system refused it with {refusal}, but it took effect anyway. That is a bug."
             return (
                 f"{wrote} If the system refused it, it must have no effect, and this is a bug in the system. "
-                "Only if the client got no definite response, as after a timeout, should it record :info instead."
+                "The client should record :info instead only if it got no definite response, such as after a timeout."
             )
     return ""
 

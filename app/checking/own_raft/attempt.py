@@ -24,7 +24,7 @@ from raft_core.sim.world import World
 
 SLICE_US: Final = 1_000
 """The time between two looks for messages to keep. No script has a shorter latency, so none arrives unseen."""
-ENTANGLED: Final = "a server would act on a message only at the tick at which it also starts an election"
+ENTANGLED: Final = "a server would act on a message only on the tick when it also starts an election"
 HIDDEN: Final = Text("some messages lack the names of Figure 2, so the tests cannot tell whether {event}")
 
 

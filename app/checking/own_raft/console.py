@@ -86,7 +86,7 @@ class Console:
         if check.waits:
             yield f"  Why nothing more happens: {check.waits}"
         if check.step is not None:
-            yield f"  Probable cause: {check.cause.says}" if check.cause else f"  It showed at {check.step.title}."
+            yield f"  Probable cause: {check.cause.says}" if check.cause else f"  It showed up at {check.step.title}."
             rows = [*self._wording.step(check.step), *(("code", line) for line in self._locate(check.step))]
             yield from (f"    {label:<9} {text}" for label, text in rows)
         for line in check.figure_2.splitlines():
@@ -134,7 +134,7 @@ class Console:
             missed = [profile.reasons[name] for name in TIMING if name in profile.lacks]
             yield from (f"    Some checks may not be able to run: {reason}." for reason in missed)
             if "disk" in profile.lacks and "crashes" not in profile.lacks:
-                yield "    The program saves nothing yet, which is fine until persistence (or with --no-crashes)."
+                yield "    The program doesn't save anything yet. That's fine until persistence (or with --no-crashes)."
         else:
             yield from self._pass(report)
 
@@ -184,7 +184,7 @@ class Console:
         if repeated > max(MIN_STORM, STORM_SHARE * messages):
             yield (
                 f"    A storm of messages, which breaks nothing here: {repeated:,} times, a leader answered a success "
-                "with the entries that it had just sent. Send more at once only if the reply has raised matchIndex."
+                "with the entries it had just sent. Send more immediately only if the reply has raised matchIndex."
             )
         for reason, titles in _by_reason({_title(check): check.says for check in report.skipped}).items():
             yield f"    Not tested, because {reason}: {'; '.join(titles)}."

@@ -71,7 +71,7 @@ class LateMessages:
                     yield aim(DeliverMessage, flight, self._world())
                 self._round += 1
             case _:
-                raise ValueError(f"{command!r} is none of hold SELECTOR, release, copy SELECTOR and repeat")
+                raise ValueError(f"{command!r} isn't one of hold SELECTOR, release, copy SELECTOR and repeat")
 
     def collect(self) -> Iterator[Intervention]:
         """Hold the selected messages in flight, or copy the first one of each kind since the last `repeat`."""

@@ -132,11 +132,11 @@ class Observations:
             name, leader = SERVER_NAMES[server], SERVER_NAMES[request.source]
             if count >= MIN_REFUSALS:
                 sentences.append(
-                    f"{name} has refused the last {count} requests of {leader}, all with prevLogIndex "
+                    f"{name} has refused the last {count} requests from {leader}, all with prevLogIndex "
                     f"{request.prev_log_index}."
                 )
                 if self._accepted_terms.get(server) != request.term:
-                    sentences.append("It has accepted none in this term, so by Figure 2 its matchIndex is still 0.")
+                    sentences.append("It hasn't accepted any in this term, so by Figure 2 its matchIndex is still 0.")
         return sentences
 
     def _describe_old_snapshots(self) -> list[str]:
@@ -164,5 +164,5 @@ class Observations:
         later = sum(term > self._first_led_term for term in self._candidates)
         sentences = [f"The first leader won term {self._first_led_term}. Terms with an election after that: {later}."]
         if split := sum(len(names) > 1 for names in earlier):
-            sentences.append(f"Earlier terms in which several servers were candidates at once: {split}.")
+            sentences.append(f"Earlier terms with several candidates: {split}.")
         return sentences

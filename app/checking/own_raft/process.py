@@ -17,7 +17,7 @@ MAX_STDERR_BYTES: Final = 4_096
 TICK_S: Final = 0.5
 IDLE_S: Final = 0.02
 """A process that uses less CPU time than this per tick counts as idle."""
-ASK_FLUSH: Final = "Does it answer every input, and flush stdout afterwards?"
+ASK_FLUSH: Final = "Does it answer every input, and flush stdout afterward?"
 ASK_SLEEP: Final = "Does it sleep, or wait for a lock or another process?"
 
 

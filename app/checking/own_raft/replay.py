@@ -97,7 +97,7 @@ def replay(
     failure = outcome.failure
     if failure is not None and not findings and failure.directive.startswith("expect violated."):
         # A script that reproduces a bug ends by expecting the violation, so this failure means the bug is fixed.
-        tell("The mistake is gone: nothing breaks any more.")
+        tell("The mistake is gone: nothing breaks anymore.")
         return True
     if failure is not None:
         tell(f"{failure.place}: '{failure.directive}' {failure.says}.")

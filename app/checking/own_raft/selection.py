@@ -23,7 +23,7 @@ def select(until: str | None, only: str | None, check: str | None) -> tuple[tupl
     exact = [name for name, title in titles.items() if wanted in (name, title.lower())]
     found = exact or [name for name, title in titles.items() if wanted in name or wanted in title.lower()]
     if len(found) != 1:
-        problem = "fits several checks" if found else "is no check; the checks are"
+        problem = "fits several checks" if found else "is not a check; the checks are"
         names = "".join(f"\n  {titles[name].replace(' ', '-')}" for name in found or titles)
         raise SelectionError(f"--check: {check!r} {problem}:{names}")
     return tuple(stage for stage in stages if found[0] in _checks(stage)), found[0]

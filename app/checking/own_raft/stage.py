@@ -68,9 +68,9 @@ STAGES: Final = (
     Stage("election", "elects one leader at a time", _ELECTION, "calm"),
     Stage("replication", "makes all logs equal", _REPLICATION, "calm"),
     Stage("persistence", "keeps its promises through crashes", _PERSISTENCE, "all"),
-    Stage("snapshots", "replaces its log by a snapshot", _PERSISTENCE | {"snapshot"}, "all", "snapshot", _SNAPSHOT),
+    Stage("snapshots", "replaces its log with a snapshot", _PERSISTENCE | {"snapshot"}, "all", "snapshot", _SNAPSHOT),
     Stage("membership", "adds and removes servers", _ALL, "all", "change", _BOTH),
-    Stage("safety", "breaks no property, whatever happens", _ALL, "all", inputs=_BOTH),
+    Stage("safety", "never violates a property", _ALL, "all", inputs=_BOTH),
     Stage("liveness", "recovers when the faults are over", frozenset(PROPERTIES), "healed", inputs=_BOTH),
 )
 

@@ -127,7 +127,7 @@ def _advise(says: str, told: dict[str, Any]) -> str:
         return "Times are whole numbers of microseconds, so 150 ms is 150000."
     missing = re.search(r"KeyError: '(\w+)'", says)
     if missing and isinstance(message := told.get("receive", {}).get("message"), dict) and missing[1] not in message:
-        return f'If "{missing[1]}" is a field of that message, its sender has left it out or spells it differently.'
+        return f'If "{missing[1]}" is a field of that message, its sender left it out or spelled it differently.'
     return ""
 
 

@@ -52,7 +52,7 @@ class TimerLengths:
             shortest, longest = min(each[0] for each in spans), max(each[1] for each in spans)
             if shortest >= low or FAR * longest < heartbeat:
                 sentences.append(
-                    f"The heartbeat timer was always set to {format_span(shortest, longest)}, and not to "
+                    f"The heartbeat timer was always set to {format_span(shortest, longest)}, not to "
                     f"{format_span(heartbeat, heartbeat)}."
                 )
         return sentences

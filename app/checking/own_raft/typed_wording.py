@@ -94,8 +94,8 @@ def _reasons(starter: TypedStarter) -> dict[str, str]:
     candidate = starter.role.format(starter.constant_name("candidate"))
     return {
         "candidate": f"the program never calls {starter.method('state', 'set_role')}({candidate})",
-        "vote replies": "the program sends no RequestVoteReply",
-        "append replies": "the program sends no AppendEntriesReply",
+        "vote replies": "the program doesn't send a RequestVoteReply",
+        "append replies": "the program doesn't send an AppendEntriesReply",
         **{
             name: f"the program does not call {starter.method('effects', f'want_{name}s')}() in {starter.constructor}"
             for name in ("snapshot", "change")

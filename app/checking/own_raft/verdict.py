@@ -43,20 +43,20 @@ SCHEDULE_STEPS: Final = 100_000
 """The number of steps that shrinking may take. A script is readable as it is, so the user should not wait for it."""
 
 PROPERTY_RULES: Final[dict[str, str]] = {
-    "election_safety": "At most one server leads a term (Figure 3).",
-    "leader_append_only": "A leader never overwrites or deletes entries of its own log; it only appends (Figure 3).",
-    "log_matching": "Logs that have an entry with the same index and term are equal up to that entry (Figure 3).",
+    "election_safety": "Each term has at most one leader (Figure 3).",
+    "leader_append_only": "A leader never overwrites or deletes entries in its own log; it only appends (Figure 3).",
+    "log_matching": "Logs that have an entry with the same index and term are identical up to that entry (Figure 3).",
     "leader_completeness": "A committed entry is in the log of every later leader (Figure 3).",
     "state_machine_safety": "No two servers apply different entries at the same index (Figure 3).",
     "leader_term": "Only a candidate becomes leader, and a leader can only step down (Figure 4).",
-    "one_vote_per_term": "A server votes once in a term. Only a newer term clears votedFor (5.2; Figure 2, State).",
-    "durability": "currentTerm, votedFor and log[] survive a crash, once a server has answered (Figure 2, State).",
+    "one_vote_per_term": "A server votes once per term. Only a newer term clears votedFor (5.2; Figure 2, State).",
+    "durability": "currentTerm, votedFor and log[] survive a crash once a server has replied (Figure 2, State).",
     "commit_backing": "A leader commits an entry once a majority of all servers has it (5.3).",
-    "own_term_commit": "A leader commits only entries of its own term by counting. Older entries are committed along "
-    "with them (5.4.2).",
-    "monotonic_commit": "commitIndex never goes back, and no entry up to it is ever removed (5.3).",
-    "monotonic_term": "Terms never go back, in currentTerm or along a log. No entry is newer than currentTerm (5.1).",
-    "apply_order": "A server applies each committed entry once, in the order of the log (Figure 2, All Servers).",
+    "own_term_commit": "A leader counts replicas only to commit entries from its own term. Older entries are "
+    "committed along with them (5.4.2).",
+    "monotonic_commit": "commitIndex never decreases, and no entry up to it is ever removed (5.3).",
+    "monotonic_term": "Terms never decrease, in currentTerm or along a log. No entry is newer than currentTerm (5.1).",
+    "apply_order": "A server applies each committed entry once, in log order (Figure 2, All Servers).",
     "snapshot": "A snapshot has the state, index, term and configuration as of the last entry that it replaces (7).",
     "exactly_once": "An entry is applied once, at its index (5.3).",
 }
@@ -162,7 +162,7 @@ def _of_scene(
         check = _of_finding(players, scene.name, broken.finding, script, reference, transcript)
         return _with_observations(check, observations)
     if failure is None:
-        says = "It failed once, and passed when it was repeated. Does the program always do the same?"
+        says = "It failed once but passed when it was repeated. Is the program deterministic?"
         return FailedCheck(scene.name, None, says, whole, causes=frozenset({says}))
     line = (failure.monitor or failure.place).line
     observed = scene.sentences.get(line) or f"{failure.directive} {failure.says}."

@@ -35,7 +35,7 @@ public:
     // Replaces the contents of the disk, atomically.
     void save(Disk disk, Caller caller = Caller::current()) { push("write", effect::Save{std::move(disk)}, caller); }
 
-    // Starts or restarts a timer, which then runs out once. Its duration is drawn from a range.
+    // Starts or restarts a timer, which then expires once. Its duration is drawn from a range.
     void set_timer(Timer timer, Timeout timeout, Caller caller = Caller::current()) {
         push("timers", effect::SetTimer{timer, timeout}, caller);
     }

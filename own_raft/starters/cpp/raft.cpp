@@ -10,7 +10,7 @@ Raft::Raft(const Config& config, const Disk& disk, Duration now)
     // TODO: Start the election timer.
 }
 
-// Handles a timer that has run out. It runs again only if you set it again.
+// Handles a timer that has expired. It runs again only if you set it again.
 void Raft::on_timer(Timer timer) {
     switch (timer) {
     case Timer::Election:

@@ -47,7 +47,7 @@ func (e *Effects) Save(disk Disk) {
 	e.Saved = &disk
 }
 
-// SetTimer starts or restarts a timer, which then runs out once.
+// SetTimer starts or restarts a timer, which then expires once.
 func (e *Effects) SetTimer(timer Timer, timeout Timeout) {
 	e.changeTimer(timer, &timeout)
 }

@@ -28,7 +28,7 @@ func newRaft(config Config, disk Disk, now time.Duration) *Raft {
 	return r
 }
 
-// onTimer handles a timer that has run out. It runs again only if you set it again.
+// onTimer handles a timer that has expired. It runs again only if you set it again.
 func (r *Raft) onTimer(timer Timer) {
 	switch timer {
 	case ElectionTimer:

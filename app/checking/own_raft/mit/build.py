@@ -35,9 +35,9 @@ import (
 func main() {{ adapter.Main(raft.Make) }}
 """
 RESULTS: Final = {"voteGranted": "whether a vote was granted", "success": "whether AppendEntries succeeded"}
-REPLACED: Final = "Replaced: labrpc, labgob and the persister. Your changes to those files have no effect here."
+REPLACED: Final = "Replaced: labrpc, labgob and the persister. Your changes to those files don't apply here."
 LIMITS: Final = (
-    "Not seen: wrong timeouts and most wrong restarts of the election timer, data races, deadlocks with the service, "
+    "Not seen: wrong timeouts and most wrong election timer resets, data races, deadlocks with the service, "
     "and a persist() that comes too late. Keep running `go test -race`."
 )
 
@@ -73,7 +73,7 @@ class Build:
         if unread := [words for name, words in RESULTS.items() if name not in results]:
             lines.append(f"Not found in a trial run, so replies are not checked for it: {', '.join(unread)}.")
         if not layout.get("HasSnapshots"):
-            lines.append("No snapshots are tested, because Snapshot() took none in a trial run.")
+            lines.append("Snapshots aren't tested, because Snapshot() didn't take one in a trial run.")
         if unexported := layout.get("Unexported"):
             lines.append(f"Warning: RPCs do not send fields with lower-case names: {', '.join(unexported)}.")
         return [*lines, REPLACED, LIMITS, ""]

@@ -38,7 +38,7 @@ class Solution:
         own = {path for content in _sources(folder).values() for path in _imports(content)}
         labrpc = next((path for path in sorted(own) if path.rpartition("/")[2] == "labrpc"), None)
         if labrpc is None:
-            raise LabBuildError(f"{folder} does not import labrpc, so it is not a solution of the 6.5840 Raft lab")
+            raise LabBuildError(f"{folder} does not import labrpc, so it isn't a solution to the 6.5840 Raft lab")
         prefix = labrpc.removesuffix("labrpc")
         module = DEFAULT_MODULE if prefix in ("", "../") else prefix.removesuffix("/")
         files: dict[str, bytes] = {}

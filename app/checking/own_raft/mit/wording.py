@@ -15,12 +15,12 @@ from app.checking.own_raft.wrong_step import WrongStep
 from raft_core.programs import failures
 
 LAB_REASONS: Final = {
-    "candidate": "no field of your Raft struct was recognized as the role",
-    "vote": "no field of your Raft struct was recognized as votedFor",
-    "log": "no field of your Raft struct was recognized as the log",
-    "commit": "no field of your Raft struct was recognized as commitIndex",
-    "vote replies": "no field of your RequestVote reply was recognized as VoteGranted",
-    "append replies": "no field of your AppendEntries reply was recognized as Success",
+    "candidate": "no field in your Raft struct was recognized as the role",
+    "vote": "no field in your Raft struct was recognized as votedFor",
+    "log": "no field in your Raft struct was recognized as the log",
+    "commit": "no field in your Raft struct was recognized as commitIndex",
+    "vote replies": "no field in your RequestVote reply was recognized as VoteGranted",
+    "append replies": "no field in your AppendEntries reply was recognized as Success",
     "snapshot": "Snapshot() did not shorten the log or save a snapshot in a trial run",
     "change": "the lab has no membership changes",
 }

@@ -26,7 +26,7 @@ public final class Effects {
         add("write", new Effect.Save(disk));
     }
 
-    /** Starts or restarts a timer, which then runs out once. Its duration is drawn from a range. */
+    /** Starts or restarts a timer, which then expires once. Its duration is drawn from a range. */
     public void setTimer(Timer timer, Timeout timeout) {
         add("timers", new Effect.SetTimer(timer, timeout));
     }

@@ -30,7 +30,7 @@ public final class Raft {
         // TODO: Start the election timer.
     }
 
-    /** Handles a timer that has run out. It runs again only if you set it again. */
+    /** Handles a timer that has expired. It runs again only if you set it again. */
     public void onTimer(Timer timer) {
         switch (timer) {
             case ELECTION -> onElectionTimer();

@@ -41,7 +41,7 @@ impl Effects {
         self.push(Effect::Save(disk));
     }
 
-    /// Starts or restarts a timer, which then runs out once.
+    /// Starts or restarts a timer, which then expires once.
     #[track_caller]
     pub fn set_timer(&mut self, timer: Timer, timeout: impl Into<Timeout>) {
         self.push(Effect::SetTimer(timer, timeout.into()));

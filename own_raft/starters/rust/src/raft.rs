@@ -35,7 +35,7 @@ impl Raft {
         }
     }
 
-    /// Handles a timer that has run out. It runs again only if you set it again.
+    /// Handles a timer that has expired. It runs again only if you set it again.
     pub fn on_timer(&mut self, timer: Timer) {
         match timer {
             Timer::Election => self.on_election_timer(),

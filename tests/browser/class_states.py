@@ -95,7 +95,7 @@ def student_menu(visitor: Visitor) -> None:
 
 def large_code(visitor: Visitor) -> None:
     dashboard = teach(visitor)
-    visitor.page.get_by_role("button", name=f"Show the code {dashboard.code}").click()
+    visitor.page.get_by_role("button", name=f"Enlarge the code {dashboard.code}").click()
     expect(visitor.page.get_by_role("dialog", name="Join this lecture")).to_be_visible()
 
 

@@ -32,7 +32,7 @@ class Dashboard:
     @property
     def code(self) -> str:
         """The join code."""
-        shown = self.page.get_by_role("button", name=re.compile("^Show the code"))
+        shown = self.page.get_by_role("button", name=re.compile("^Enlarge the code"))
         found = CODE.search(shown.locator(".code").inner_text())
         assert found is not None
         return found[0]

@@ -84,7 +84,7 @@ class StaffPage(CoursePage):
         self.press("Export")
         self.page.get_by_label("Format").select_option(label=form)
         if gradebook is not None:
-            self.page.get_by_label("Gradebook that Canvas exported").set_input_files(gradebook)
+            self.page.get_by_label("Gradebook exported from Canvas").set_input_files(gradebook)
         self.press("Download")
         with self.page.expect_download() as started:
             self.press("Download anyway")

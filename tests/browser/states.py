@@ -112,7 +112,7 @@ def starting_logs(visitor: Visitor) -> None:
     visitor.go("/lab")
     visitor.page.get_by_role("button", name="Edit the logs").click()
     visitor.page.get_by_label("Or paste one row").fill("1 3\n2 3\n1")
-    visitor.page.get_by_text("Raft cannot reach this state.").wait_for()
+    visitor.page.get_by_text("Raft can't reach this state.").wait_for()
 
 
 def handbook(visitor: Visitor) -> None:
@@ -148,7 +148,7 @@ def error(visitor: Visitor) -> None:
 
 def no_room(visitor: Visitor) -> None:
     visitor.go("/lab#room=none&key=none")
-    visitor.see("This lab could not be opened")
+    visitor.see("This lab couldn't be opened")
 
 
 def practice(visitor: Visitor) -> None:
@@ -221,7 +221,7 @@ def menu(visitor: Visitor) -> None:
 def prompt(visitor: Visitor) -> None:
     visitor.enter(TROUBLE)
     visitor.press("k")
-    expect(visitor.page.get_by_role("dialog", name="Clock of S2")).to_be_visible()
+    expect(visitor.page.get_by_role("dialog", name="S2's clock")).to_be_visible()
 
 
 def link_menu(visitor: Visitor) -> None:
@@ -363,7 +363,7 @@ def rules(visitor: Visitor) -> None:
     panel.get_by_text("Vote only for a candidate whose log").click()
     change = panel.get_by_role("article", name="Votes without comparing logs")
     change.get_by_role("button", name="Start the challenge").click()
-    expect(panel.get_by_text("Goal: Lose a confirmed write")).to_be_visible()
+    expect(panel.get_by_text("Goal: Lose an acknowledged write")).to_be_visible()
     for hint in ("Give me a hint", "Show the moves"):
         panel.get_by_role("button", name=hint).click()
 

@@ -30,5 +30,5 @@ def drop(page: Page, name: str, text: str) -> None:
         [name, text],
     )
     page.dispatch_event("main", "dragover", {"dataTransfer": transfer})
-    expect(page.get_by_text("Drop a Raft script, a trace, logs or etcd’s metrics to open them")).to_be_visible()
+    expect(page.get_by_text("Drop a Raft script, a trace, logs or etcd's metrics to open them")).to_be_visible()
     page.dispatch_event("main", "drop", {"dataTransfer": transfer})

@@ -113,7 +113,7 @@ class Walk:
         assert is_design or self.lab.lesson.locator(".rest .act:visible").count() == 0
         self.press("Choose this design" if is_design else "Lock in answer")
         # The panel is busy until the answer is on disk.
-        locked = "Your design is in force" if is_design else "Your answer is locked"
+        locked = "Your design is in effect" if is_design else "Your answer is locked"
         self._expect(headings=[locked, *VERDICTS.values()])
 
     def _weigh(self) -> None:

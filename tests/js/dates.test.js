@@ -75,6 +75,6 @@ Deno.test("the next deadline is counted down by the server's clock, with a warni
   assert.match(`${describe(50, 9_000)}`, /\| Due .* due within 1 minute\./);
   assert.match(`${describe(-50, 9_030)}`, /^2 h 30 min left \| It was due .* Closes /);
   assert.match(`${describe(-50, null)}`, /so answers are late/);
-  assert.match(`${describe(-1, -1)}`, /^0 min 0 s left .* The time is up/);
+  assert.match(`${describe(-1, -1)}`, /^0 min 0 s left .* Time is up/);
   assert.deepEqual([describe(null, null), describe(50, 50, false)], [null, null]);
 });

@@ -110,7 +110,7 @@ Deno.test("a named label lists the rejections, or their hints if the leader uses
   assert.deepEqual(received("S2", steps), []);
   const event = { kind: "EntriesRejected", detail: { key: "objections.old_term" } };
   assert.deepEqual(received("S2.label", [{ event, message: { from: "S1", term: 1 } }]), [
-    "refused S1's entries of term 1",
+    "refused S1's entries from term 1",
   ]);
 });
 

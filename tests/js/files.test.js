@@ -37,7 +37,7 @@ Deno.test("an unreadable file, such as a folder, shows a notice", async () => {
   }));
   await openFile(folder, (action) => void (action.type === "toast" && said.push(action.says)));
   assert.equal(said.length, 1);
-  assert.match(said[0], /^logs cannot be read/);
+  assert.match(said[0], /^logs can't be read/);
 });
 
 Deno.test("a script in an unsupported encoding is rejected with a notice", async () => {
@@ -47,7 +47,7 @@ Deno.test("a script in an unsupported encoding is rejected with a notice", async
   await openFile(new File([latin], "a.raft"), (action) => void sent.push(action));
   assert.deepEqual(sent, [{
     type: "toast",
-    says: "a.raft: The file is not UTF-8. Save it as UTF-8 and open it again.",
+    says: "a.raft: The file isn't UTF-8. Save it as UTF-8 and open it again.",
   }]);
 });
 
@@ -73,7 +73,7 @@ Deno.test("gradebooks in UTF-8 or UTF-16 are read, and other encodings are rejec
   assert.equal(await readText(new Blob([utf16])), text);
   assert.equal(await readText(new Blob([text])), text);
   const latin = Uint8Array.from(text, (letter) => letter.charCodeAt(0));
-  await assert.rejects(readText(new Blob([latin])), /This file is not UTF-8/);
+  await assert.rejects(readText(new Blob([latin])), /This file isn't UTF-8/);
 });
 
 /**
@@ -110,7 +110,7 @@ Deno.test("gzipped scrapes are uploaded with their dates and needed metrics, and
   assert.deepEqual(text?.split("\n").filter(Boolean), ["==> m1.prom.gz <==", ...kept]);
   assert.match(
     (await upload([new File([bytes.slice(0, -20)], "cut.gz")])).said[0],
-    /^cut.gz is a gzip file that is cut off/,
+    /^cut.gz is a truncated or damaged gzip file/,
   );
 });
 
@@ -121,7 +121,7 @@ Deno.test("the static site says that it opens neither logs nor metrics", async (
     for (const files of [[scrapes], [scrapes, scrapes], [log]]) {
       const { text, said } = await upload(files);
       assert.equal(text, undefined);
-      assert.match(said.join(), /^This site .* For logs and etcd’s metrics, install/);
+      assert.match(said.join(), /^This site .* For logs and etcd's metrics, install/);
     }
   } finally {
     Object.assign(globalThis, { orbitalRaftSite: undefined });
@@ -144,12 +144,12 @@ const padded = (first, size) => `${first}\n`.padEnd(size, `${"#".repeat(99)}\n`)
 Deno.test("each kind of file opens at its limit, and one more byte is refused with that limit", async () => {
   /** @type {[string, number, string][]} */
   const kinds = [
-    ["cluster S1", MIB, "A script may have at most 1 MiB."],
-    ['{"type":"header"}', 3 * MIB, "a trace of up to 3 MiB, and orbital-raft verify up to 100 MiB."],
+    ["cluster S1", MIB, "A script can be at most 1 MiB."],
+    ['{"type":"header"}', 3 * MIB, "a trace is 3 MiB in the lab and 100 MiB with orbital-raft verify."],
     [
       '{"node":"n1"}',
       8 * MIB,
-      "up to 8 MiB of uncompressed logs or needed metrics, and orbital-raft import up to 64 MiB a file.",
+      "up to 8 MiB of uncompressed logs or required metrics, and orbital-raft import handles up to 64 MiB per file.",
     ],
   ];
   for (const [first, limit, says] of kinds) {
@@ -191,7 +191,7 @@ Deno.test("a gzip file that is cut off or damaged anywhere is named as such amon
   const contents = [...cut.flatMap((each) => [[each], [member, each]]), [damaged, ...Array(20).fill(member)]];
   for (const parts of contents) {
     assert.deepEqual((await upload([log, new File(parts, "a.gz")])).said, [
-      "a.gz is a gzip file that is cut off or damaged. Copy or compress it again.",
+      "a.gz is a truncated or damaged gzip file. Copy or compress it again.",
     ]);
   }
 });

@@ -74,7 +74,7 @@ Deno.test("an election stays the news through heartbeats and the commit of its n
 
 Deno.test("the news names a leader that has not heard of its successor", () => {
   const state = cluster({ S1: { role: "leader", term: 1 }, S2: LEADER });
-  assert.equal(news([WINS], state).says, "S2 won the election of term 2. S1 has not heard of it.");
+  assert.equal(news([WINS], state).says, "S2 won the election of term 2. S1 doesn't know yet.");
   assert.equal(news([WINS], state, { awaitsAnswer: true }).says, "S2 won the election of term 2.");
 });
 
@@ -109,7 +109,7 @@ Deno.test("a leader that a person has named has won no election", () => {
     delta: { violations },
   }];
   assert.equal(news([WINS], state, { steps, origin: state }).says, "S2 is now the leader.");
-  assert.equal(news([WINS], state, { steps }).says, "At 0.0 s, not as in Raft: Too few votes.");
+  assert.equal(news([WINS], state, { steps }).says, "At 0.0 s, unlike Raft: Too few votes.");
 });
 
 Deno.test("a broken property is alarming news, unless it would answer the open question", () => {
@@ -172,7 +172,7 @@ Deno.test("a retry is announced when a leader takes it", () => {
   const steps = [{ position: 1, cause: { kind: "client", says: "" }, events, delta: {} }];
   assert.equal(
     news([], undefined, { steps, position: 1 }).says,
-    "The client tries again, and sends x = 3 to S2.",
+    "The client retries and sends x = 3 to S2.",
   );
   assert.equal(news([WINS, events[0]]).position, 1);
 });
@@ -185,7 +185,7 @@ Deno.test("the repeated elections of a candidate do not drown what the leader do
   const stands = (term) => ({ kind: "ElectionStarted", server: "S5", term });
   assert.equal(news([WINS, stands(3), stands(4), commits("S2", 2), stands(5)]).says, "S2 committed x = 3.");
   const later = cluster({ S2: LEADER, S5: { role: "candidate", term: 5 } });
-  assert.equal(news([WINS, stands(3), stands(4), stands(5)], later).says, "S5 asks for votes again and again.");
+  assert.equal(news([WINS, stands(3), stands(4), stands(5)], later).says, "S5 keeps asking for votes.");
   assert.equal(news([stands(3), stands(4), stands(5)]).says, "Nobody has won term 4. S5 asks for votes in term 5.");
 });
 

@@ -170,7 +170,7 @@ Deno.test("a note names the voters that keep a side from its majority", () => {
   const state = cluster(using(OLD, JOINT), { S1: leading(2, "45"), S2: using(OLD), S3: using(OLD) });
   const isLeft = (/** @type {string} */ id) => ids("23").includes(id);
   state.links = state.links.map((link) => ({ ...link, up: isLeft(link.from) === isLeft(link.to) }));
-  assert.equal(tableOf(state).notes.at(-1), "S1 cannot reach S2 and S3.");
+  assert.equal(tableOf(state).notes.at(-1), "S1 can't reach S2 and S3.");
   assert.equal(tableOf(state, { awaitsAnswer: true }).notes.length, 0);
 });
 

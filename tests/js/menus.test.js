@@ -134,7 +134,7 @@ Deno.test("an action names its message by ID, unless that is the oldest of its t
   assert.equal(items(asked, { kind: "message", id: "99" }).get("X")?.script, "drop S5>S1 RequestVote id=99");
   assert.equal(
     items(asked, { kind: "message", id: "99" }).get("W")?.why,
-    "Messages that move by hand wait as long as you like",
+    "Messages that you move by hand can wait as long as you like",
   );
 });
 
@@ -232,7 +232,7 @@ Deno.test("joint consensus has a tick box for each server and for new ones, and 
   assert.equal(boxes(["S7"]).at(-1), "S8 new");
   assert.equal(boxes(["S9"]).length, 9);
   assert.deepEqual(list.result(["S5", "S7", "S2"]), { script: "reconfigure S2 S5 S7", why: undefined });
-  assert.equal(list.result(["S5", "S1"]).why, "These are the voters already");
+  assert.equal(list.result(["S5", "S1"]).why, "These are already the voters");
   assert.equal(list.result([]).why, "A cluster needs at least one voter");
   assert.deepEqual(seatItems({ ...model(state), gestures: ["servers"] }), []);
 });
@@ -282,7 +282,7 @@ Deno.test("every way of removing a running server offers to shut it down, and do
   assert.equal(list.result(["S3", "S4", "S5"]).script, "reconfigure S3 S4 S5 then=shutdown");
   const { script, warning } = list.result(["S3", "S4", "S5"], false);
   assert.equal(script, "reconfigure S3 S4 S5");
-  assert.match(warning ?? "", /^Nobody tells S2 .* deposes each leader/);
+  assert.match(warning ?? "", /^Nobody tells S2 .* keeps deposing the leader/);
 });
 
 Deno.test("without joint consensus, the menu does not name it, and the old voters keep running by default", () => {

@@ -178,7 +178,7 @@ Deno.test("outcomes are listed newest first, each with a kind and a description"
   };
   const told = outcomesOf(state, 9).map(({ kind, what, note }) => `${kind}: ${what}, ${note}`);
   assert.deepEqual(told, [
-    "pend: x=1, waits for S5",
+    "pend: x=1, waiting for S5",
     "read: x is none, 0.00 s",
     "differs: x, was not 7",
     "unk: x=1, outcome unknown",
@@ -221,5 +221,5 @@ Deno.test("a label is true of every way in which its message can arise", () => {
   // These wait for the disk, and have no fields yet.
   assert.deepEqual(says({ id: -1, vote_granted: true }), ["OK", "OK"]);
   assert.equal(says({ id: -1, type: "ReadIndexReply", vote_granted: true })[0], "Yes");
-  assert.deepEqual(says({ id: -1, type: "AppendEntries" }), [undefined, "waits for the disk"]);
+  assert.deepEqual(says({ id: -1, type: "AppendEntries" }), [undefined, "waiting for the disk"]);
 });

@@ -39,7 +39,7 @@ function step(events, cause = {}) {
 /** @type {[string, Event[], Partial<Cause>, string[]][]} */
 const TOLD = [
   ["a timeout", [{ kind: "ElectionStarted", server: "S5", term: 5 }], {}, [
-    "S5's election timer ran out. S5 asks for votes in term 5.",
+    "S5's election timer expired. S5 asks for votes in term 5.",
   ]],
   ["a vote", [{ kind: "VoteGranted", server: "S1", candidate: "S5", term: 5 }], {}, ["S1 voted for S5 in term 5."]],
   ["a refusal without a known reason", [{ kind: "VoteRefused", server: "S3", candidate: "S5", term: 5 }], {}, [

@@ -65,8 +65,8 @@ Deno.test("citations distinguish the paper from the dissertation", () => {
   assert.equal(citation("raft-dev 2015"), "raft-dev 2015");
   assert.equal(citationTitle("5.4.1"), "Section 5.4.1 of the Raft paper, extended version");
   assert.equal(citationTitle("Figure 2"), "Figure 2 of the Raft paper, extended version");
-  assert.equal(citationTitle("diss. 10.2.1"), "Section 10.2.1 of Ongaro’s dissertation");
-  assert.match(citationTitle("raft-dev 2015"), /correction of his dissertation/);
+  assert.equal(citationTitle("diss. 10.2.1"), "Section 10.2.1 of Ongaro's dissertation");
+  assert.match(citationTitle("raft-dev 2015"), /correction to his dissertation/);
 });
 
 Deno.test("a goal's progress is parsed from its text", () => {

@@ -42,9 +42,9 @@ const answerIn = (state) => describeAnswer(outcomesOf(state, 1)[0], state);
 Deno.test("the list states the reply, and its arrow returns only if there was one", () => {
   /** @type {[Partial<Operation>, string, boolean][]} */
   const cases = [
-    [{}, "waits for S1", false],
+    [{}, "waiting for S1", false],
     [{ server: null }, "waits", false],
-    [{ redirects: 1, server: "S2", index: 1 }, "waits for S2", false],
+    [{ redirects: 1, server: "S2", index: 1 }, "waiting for S2", false],
     [{ outcome: "timeout", completed_at_us: 0 }, "no answer", false],
     [{ outcome: "refused", completed_at_us: 0 }, "refused", true],
     [{ outcome: "ok", completed_at_us: 0 }, "OK", true],
@@ -121,7 +121,7 @@ Deno.test("a wire reaches its server without passing behind another", () => {
 Deno.test("a client is redirected only to a server that another one takes for the leader", () => {
   const state = stateWith({ c1: { server: "S2", redirects: 1 } });
   state.servers.S2.up = false;
-  assert.equal(answerIn(state), "waits for S2");
+  assert.equal(answerIn(state), "waiting for S2");
   state.servers.S1.leader_id = "S2";
   assert.equal(answerIn(state), "redirected to S2");
 });

@@ -29,12 +29,12 @@ function leading(terms, blocked_entries) {
 }
 
 Deno.test("an entry of an old term points to the entry that commits it", () => {
-  const old = "Entry 1 is from term 4, so counting its copies cannot commit it.";
+  const old = "Entry 1 is from term 4, so counting its copies can't commit it.";
   assert.equal(
     describeNextCommit(leading([4, 4, 8], 2), "S5"),
-    `${old} It commits together with entry 3. Entry 3 is known to be on S4 and S5. One more copy commits it.`,
+    `${old} It commits together with entry 3. Entry 3 is known to be on S4 and S5. One more copy will commit it.`,
   );
-  assert.equal(describeNextCommit(leading([4, 4], 2), "S5"), `${old} The log has no entry of term 8 yet.`);
+  assert.equal(describeNextCommit(leading([4, 4], 2), "S5"), `${old} The log has no entry from term 8 yet.`);
 });
 
 Deno.test("a joint configuration is counted in both groups", () => {
@@ -43,7 +43,7 @@ Deno.test("a joint configuration is counted in both groups", () => {
     voters: ["S3", "S4", "S5"],
     needed: 2,
   }];
-  assert.match(describeNextCommit(state, "S5"), /both groups of voters: old 1 of 3, need 2; new 2 of 3, need 2\.$/);
+  assert.match(describeNextCommit(state, "S5"), /each group of voters: old 1 of 3, need 2; new 2 of 3, need 2\.$/);
   assert.equal(describeQuorums(quorums), "Joint: 2 of 3 old and 2 of 3 new voters");
   assert.deepEqual(countWordings(holding(state, "S5", 1), false), [
     "S5 counts 1 of 3 old and 2 of 3 new voters, needs 2 old and 2 new",

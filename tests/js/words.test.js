@@ -9,7 +9,7 @@ const messages = {
   "{n:step|steps}": "Kroki: {n}",
 };
 Object.assign(globalThis, { orbitalRaftCatalog: { language: "pl", messages } });
-const { t, tc } = await import("../../static/js/words/translate.js");
+const { fill, t, tc } = await import("../../static/js/words/translate.js");
 
 Deno.test("the context selects a translation", () => {
   assert.deepEqual([t("Open"), tc("connection", "Open"), tc("door", "Open")], ["Otwórz", "Połączono", "Open"]);
@@ -30,6 +30,14 @@ Deno.test("an untranslated text falls back to English", () => {
     "5 votes",
     "constructor",
   ]);
+});
+
+Deno.test("a Chinese template keeps its spaces only next to Latin words and numbers", () => {
+  const joined = (/** @type {Record<string, string>} */ values) =>
+    fill("{a} 和 {b}", values, String, (name) => values[name]);
+  assert.equal(joined({ a: "S1", b: "S2" }), "S1 和 S2");
+  assert.equal(joined({ a: "多次选举", b: "多次写入" }), "多次选举和多次写入");
+  assert.equal(joined({ a: "“Raft”", b: "3 次写入" }), "“Raft”和 3 次写入");
 });
 
 Deno.test("values are inserted literally", () => {

@@ -11,7 +11,7 @@ import { t } from "../words/translate.js";
 const MAX_UPLOAD_BYTES = 32 * MIB;
 
 export const KEY_HINT = t(
-  "The server printed the key at its first start. To get a new one, run “orbital-raft new-key” on the server.",
+  "The server printed the key the first time it started. To get a new one, run “orbital-raft new-key” on the server.",
 );
 
 /**
@@ -19,22 +19,22 @@ export const KEY_HINT = t(
  * @type {Record<string, [string, string]>}
  */
 const COMMON_ERRORS = {
-  not_utf8: [t("This file is not UTF-8"), t("Save it as UTF-8 (in Excel: CSV UTF-8), and choose it again.")],
+  not_utf8: [t("This file isn't UTF-8"), t("Save it as UTF-8 (in Excel: CSV UTF-8) and choose it again.")],
   unknown_code: [
     t("No lecture with this code"),
     t("Codes have three letters or digits, a dash and three more. Ask your instructor for the current one."),
   ],
-  class_full: [t("This lecture is full"), t("Ask your instructor. A place opens when someone leaves the lecture.")],
+  class_full: [t("This lecture is full"), t("Ask your instructor. A spot opens up when someone leaves the lecture.")],
   class_locked: [t("This lecture is locked"), t("Nobody can join it now. Ask your instructor to unlock it.")],
   class_over: [t("This lecture is over"), t("Your instructor has ended it.")],
-  room_gone: [t("The room of this lecture is gone"), t("Your instructor can open another from the dashboard.")],
+  room_gone: [t("This lecture's room is gone"), t("Your instructor can open another from the dashboard.")],
   not_a_member: [
-    t("You are not in this lecture"),
+    t("You're not in this lecture"),
     t("Join it with its code. If you were in it before, your instructor can let you back in."),
   ],
   too_many_tries: [t("Too many attempts"), t("Wait a minute, then try again.")],
   instructor_only: [t("The instructor key is needed"), KEY_HINT],
-  bad_instructor_key: [t("This is not the instructor key"), KEY_HINT],
+  bad_instructor_key: [t("This isn't the instructor key"), KEY_HINT],
 };
 
 /** A request that the server rejected. `message` states the problem, and `advice` what the user can do. */
@@ -107,7 +107,7 @@ export const hasInstructorKey = async () => (await ask("GET", "/instructor")).kn
 export async function ask(method, path, body, messages = {}) {
   const sent = body && { body: JSON.stringify(body), headers: { "content-type": "application/json" } };
   const response = await fetch(at(`/api${path}`), { method, ...sent }).catch(() => {
-    throw new ApiError("unreachable", t("The server cannot be reached. Try again in a moment."));
+    throw new ApiError("unreachable", t("The server can't be reached. Try again in a moment."));
   });
   const document = await response.json().catch(() => ({}));
   if (response.ok) return document;

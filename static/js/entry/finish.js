@@ -67,7 +67,7 @@ async function share(lines) {
     new URL(`#rules=${lines.map(({ option }) => encodeURIComponent(option ?? "")).join(",")}`, location.href).href;
   try {
     await navigator.clipboard.writeText(url);
-    find("#copied").textContent = t("The link is copied.");
+    find("#copied").textContent = t("Link copied.");
   } catch {
     history.replaceState(null, "", url);
     find("#copied").textContent = t("Copy the link from the address bar.");
@@ -81,11 +81,11 @@ async function share(lines) {
 function showHead(lines, isShared) {
   const open = lines.filter(({ option }) => option === undefined);
   const counts = { found: lines.length - open.length, all: lines.length };
-  const own = open.length ? t("You have {found} of {all:rule|rules}.", counts) : t("You have invented Raft.");
-  const heading = isShared ? t("Somebody found {found} of {all:rule|rules}. Can you?", counts) : own;
+  const own = open.length ? t("You have {found} of {all:rule|rules}.", counts) : t("You've invented Raft.");
+  const heading = isShared ? t("Someone found {found} of {all:rule|rules}. Can you?", counts) : own;
   const says = isShared
-    ? t("In each round, you break a rule that sounds right, repair it, and see your repair attacked.")
-    : open.length > 0 && t("An open round still has the rule that it begins with, which only sounds right.");
+    ? t("In each round, you break a rule that sounds right, repair it, and watch your repair get attacked.")
+    : open.length > 0 && t("An unfinished round still has its starting rule, which only sounds right.");
   render(html`<h1>${heading}</h1>${says && html`<p class="finish-text">${says}</p>`}`, find("#standing"));
   find("#recap").hidden = Boolean(says);
   const next = isShared ? lines[0] : open[0];

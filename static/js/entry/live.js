@@ -183,12 +183,12 @@ async function start() {
     // A class URL contains no room ID.
     if (!attending) reloadOnRoomChange(seat);
     if (seat.resumed) {
-      lab.notify({ says: t("You are back where you left off."), action: { says: t("Start over"), does: beginAnew } });
+      lab.notify({ says: t("You're back where you left off."), action: { says: t("Start over"), does: beginAnew } });
     }
     if (seat.anew) {
       lab.notify({
-        says: t("You have started over."),
-        action: { says: t("Go back to the run before"), does: () => history.back() },
+        says: t("You've started over."),
+        action: { says: t("Go back to the previous run"), does: () => history.back() },
         stays: true,
       });
     }

@@ -19,7 +19,7 @@ const STATES = {
  * @param {number} step
  */
 function describeMiss(result, step) {
-  if (result === "wrong") return t("Step {step}: answered wrongly", { step });
+  if (result === "wrong") return t("Step {step}: answered incorrectly", { step });
   return result === "skipped" ? t("Step {step}: skipped", { step }) : t("Step {step}: not answered", { step });
 }
 
@@ -50,14 +50,14 @@ function drawMissed({ result, step, prompt, answer, feedback, claim, scene, agre
   const isRight = agrees === claim?.isRight;
   const buttons = html`
     <div class="missed-judge">
-      ${button(t("That is right"), judge(true))}${button(t("That is wrong"), judge(false))}
-      <span class="muted">${t("This changes no points.")}</span>
+      ${button(t("That's right"), judge(true))}${button(t("That's wrong"), judge(false))}
+      <span class="muted">${t("This doesn't affect your points.")}</span>
     </div>
   `;
   const solution = html`
     ${claim && html`
       <p class="missed-verdict" id="${id}" tabindex="-1" data-right="${String(isRight)}">
-        ${icon(isRight ? "check" : "cross")}${isRight ? t("You have it now.") : t("Not yet.")}${" "}
+        ${icon(isRight ? "check" : "cross")}${isRight ? t("Now you've got it.") : t("Not yet.")}${" "}
         ${claim.isRight ? t("That answer is right.") : t("That answer is wrong.")}
       </p>
     `}
@@ -101,7 +101,7 @@ function showResults() {
   const done = rows.filter((row) => showScenario(row, progress)).filter(isCore).length;
   document.getElementById("summary")?.replaceChildren(
     t(
-      "{done} of {all:scenario|scenarios} done. A scenario is done when you have answered every question, rightly or wrongly, and solved its problem.",
+      "{done} of {all:scenario|scenarios} done. A scenario is done when you've answered every question, right or wrong, and solved its problem.",
       { done, all: rows.filter(isCore).length },
     ),
   );

@@ -120,7 +120,7 @@ class Clip {
       })}
       <input class="slider" type="range" max="${length}" .value="${live(String(value))}" @input="${seek}"
         aria-label="${t("Moment in the run")}">
-      <p role="alert">${this.#hasFailed && t("The figure could not be loaded. Reload the page to try again.")}</p>
+      <p role="alert">${this.#hasFailed && t("The figure couldn't be loaded. Reload the page to try again.")}</p>
     `;
     render(controls, find(this.#root, ".clip-controls"));
     this.#screen.toggleAttribute("data-live", this.#player !== null && value < length);

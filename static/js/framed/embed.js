@@ -67,7 +67,7 @@ async function start() {
   const figure = parseFigure(location.hash);
   drawBar(figure);
   const shared = await decodeShareLink(location.hash);
-  if (!shared) throw new NoRoom(t("This address has no figure. Get one with Embed in the lab."));
+  if (!shared) throw new NoRoom(t("There's no figure at this address. Use Embed in the lab to get one."));
   const { script, edition } = shared;
   const fragment = await fragmentOf(script, edition, shared.at);
   drawBar(figure, fragment);
@@ -84,6 +84,6 @@ try {
 } catch (error) {
   if (!(error instanceof NoRoom || error instanceof BadLink)) throw error;
   const says = error instanceof BadLink ? LINK_ERRORS[error.why] : error.message;
-  const title = t("This lab could not be opened");
+  const title = t("This lab couldn't be opened");
   mount(html`<div class="empty noroom" role="alert"><b>${title}</b><span>${says}</span></div>`, landmark("stage"));
 }

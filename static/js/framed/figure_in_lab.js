@@ -60,7 +60,7 @@ export async function openFigure(chapter, id) {
   const steps = run ? await fetchSteps(run) : null;
   const recorded = steps?.pictures.find((each) => each.step.id === step);
   if (!clip || !run || !steps || !recorded) {
-    throw new NoRoom(t("The figure could not be loaded. Reload the page to try again."), false, back);
+    throw new NoRoom(t("The figure couldn't be loaded. Reload the page to try again."), false, back);
   }
 
   const seat = await takeSeat({ script: recorded.script, edition: steps.edition });

@@ -35,6 +35,6 @@ mount(html`<h1>${document.body.dataset.title}</h1>`, landmark("bar"));
 const response = await fetch(at(`/api/handbook/runs/${document.body.dataset.run}`)).catch(() => null);
 if (response?.ok) await show(await response.json());
 else {
-  const says = t("The figure could not be loaded. Reload the page to try again.");
+  const says = t("The figure couldn't be loaded. Reload the page to try again.");
   mount(html`<div class="empty noroom" role="alert">${says}</div>`, landmark("stage"));
 }

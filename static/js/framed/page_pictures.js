@@ -74,7 +74,7 @@ export function drawPictures() {
     const picture = await capture?.(step, moment).catch(reportError);
     const content = picture
       ? html`<img src="${picture.src}" alt="${picture.alt}" width="${picture.width}" height="${picture.height}">`
-      : t("The figure could not be loaded. Reload the page to try again.");
+      : t("The figure couldn't be loaded. Reload the page to try again.");
     const { bottom, height } = place.getBoundingClientRect();
     render(content, place);
     // Safari does not keep the reader's place when something above it changes its height.

@@ -96,8 +96,8 @@ class PuzzleLab {
   #objection(text) {
     const { start, field: { verbs, limit } } = this.#host;
     const { live, target } = this.#lab.playhead;
-    if (!isMove(text, verbs) || (!live && target < start)) return t("This puzzle does not allow that move.");
-    return this.#countMoves() >= limit ? t("No moves are left. Undo one, or start again.") : null;
+    if (!isMove(text, verbs) || (!live && target < start)) return t("This puzzle doesn't allow that move.");
+    return this.#countMoves() >= limit ? t("No moves left. Undo one or start again.") : null;
   }
 
   /** Count the moves up to the position on screen. */

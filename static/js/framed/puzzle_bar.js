@@ -32,9 +32,9 @@ const STATUS_TEXTS = {
   running: () => t("Time is running."),
   waiting: (/** @type {Counts} */ { inFlight }) =>
     t("Paused, with {inFlight:message|messages} in flight.", { inFlight }),
-  spent: () => t("No moves are left. Undo one, or start again."),
+  spent: () => t("No moves left. Undo one or start again."),
   idle: (/** @type {Counts} */ { hasTimers }) =>
-    hasTimers ? t("Paused. No message is in flight.") : t("Nothing happens until you make a move."),
+    hasTimers ? t("Paused. No messages are in flight.") : t("Nothing happens until you make a move."),
 };
 
 /**

@@ -135,7 +135,7 @@ await rules;
 const played = frameElement?.getAttribute("data-plays") ?? null;
 const opened = steps && (played === null ? openStill(steps) : openPlayer(steps, played));
 if (!opened) {
-  const says = t("The figure could not be loaded. Reload the page to try again.");
+  const says = t("The figure couldn't be loaded. Reload the page to try again.");
   mount(html`<div class="empty noroom" role="alert">${says}</div>`, landmark("stage"));
 }
 frameElement?.dispatchEvent(new CustomEvent("ready", { detail: opened }));

@@ -14,6 +14,6 @@ export async function copy(lab, text, says) {
     await navigator.clipboard.writeText(text);
     lab.notify({ says });
   } catch {
-    lab.notify({ says: t("The browser blocks this page from the clipboard.") });
+    lab.notify({ says: t("The browser won't let this page use the clipboard.") });
   }
 }

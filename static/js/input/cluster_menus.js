@@ -33,8 +33,10 @@ function voterChecklist(vm, state) {
   return {
     title: skipsJointConsensus(state) ? t("Change several voters at once") : t("Joint consensus"),
     note: skipsJointConsensus(state)
-      ? t("Tick the voters. Under the changed rule, they replace the old voters in a single entry.")
-      : t("Tick the voters. Here new servers count at once. In the paper (6) they first catch up, without a vote."),
+      ? t("Select the voters. Under the changed rule, they replace the old voters in a single entry.")
+      : t(
+        "Select the voters. Here, new servers count immediately. In the paper (§6), they catch up before voting.",
+      ),
     ticked: voters,
     boxes(ticked) {
       const count = Math.max(NEW_SERVERS, free.findLastIndex((id) => ticked.includes(id)) + 2);
@@ -45,7 +47,7 @@ function voterChecklist(vm, state) {
       const script = `reconfigure ${ticked.toSorted().join(" ")}`;
       if (ticked.length === 0) return { script, why: t("A cluster needs at least one voter") };
       const isSame = ticked.length === voters.length && voters.every((id) => ticked.includes(id));
-      const why = isSame ? t("These are the voters already") : undefined;
+      const why = isSame ? t("These are already the voters") : undefined;
       const running = serversToShutDown(voters.filter((id) => !ticked.includes(id)), vm, state);
       if (running.length === 0) return { script, why };
       const says = t("Shut down {ids} once the change is committed", { ids: list(running) });
@@ -84,7 +86,7 @@ function seatMenu(vm, state) {
     name: "",
     note: "",
     hint: additions.length === 0 ? t("There are already nine servers") : why ??
-      t("A voter counts at once. A learner first catches up, without a vote, until you promote it (diss. 4.2.1)."),
+      t("A voter counts immediately. A learner catches up first and can't vote until you promote it (diss. 4.2.1)."),
     tip: isFreePlay(vm) ? t("To remove a server, click it.") : "",
     groups: [additions, [joint]],
   };

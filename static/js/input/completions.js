@@ -13,23 +13,23 @@ const words = {
     ["set check_quorum=on", t("a leader without a quorum steps down")],
     ["set leader_stickiness=on", t("servers with a leader ignore candidates")],
     ["set network=manual", t("messages move by hand")],
-    ["set network=auto", t("messages move by themselves")],
+    ["set network=auto", t("messages move automatically")],
     ["set timers=manual", t("timers fire by hand")],
-    ["set timers=auto", t("timers fire by themselves")],
+    ["set timers=auto", t("timers fire automatically")],
   ]),
   page: /** @type {Record<string, string>} */ ({
     describe: t("list the leader, candidates and lost servers"),
-    projector: t("large, for a lecture; repeat to leave"),
+    projector: t("large view for lectures; repeat to exit"),
   }),
   verbs: /** @type {Record<string, string>} */ ({
     crash: t("stop a server"),
     restart: t("start a stopped server"),
-    wipe: t("lose the disk of a stopped server"),
+    wipe: t("erase a stopped server's disk"),
     pause: t("stall a server"),
     resume: t("end a stall"),
     timeout: t("fire an election timer"),
     heartbeat: t("send heartbeats now"),
-    isolate: t("cut a server from everyone"),
+    isolate: t("cut a server off from all others"),
     disk: t("make a disk slow"),
     clock: t("make a clock fast or slow"),
     cut: t("cut a link, both ways or one"),
@@ -43,8 +43,8 @@ const words = {
     remove: t("remove a server"),
     reconfigure: t("change to any set of voters"),
     force: t("make a server a cluster of one; unsafe"),
-    transfer: t("hand leadership over"),
-    set: t("change a setting of the cluster"),
+    transfer: t("transfer leadership"),
+    set: t("change a cluster setting"),
   }),
 };
 
@@ -76,19 +76,19 @@ function everyLine(state) {
   const add = (line, does, whole = true) => lines.push({ line, does, whole });
   for (const id of ids) {
     const { up, paused } = state.servers[id];
-    if (up) add(`crash ${id}`, t("stop {id}; it loses what is not on disk", { id }));
+    if (up) add(`crash ${id}`, t("stop {id}; it loses what isn't on disk", { id }));
     else {
       add(`restart ${id}`, t("start {id} from its disk", { id })), add(`wipe ${id}`, t("{id} loses its disk", { id }));
     }
     if (up) {
       add(
         `${paused ? "resume" : "pause"} ${id}`,
-        paused ? t("{id} runs on", { id }) : t("{id} stalls; nothing is lost", { id }),
+        paused ? t("{id} resumes", { id }) : t("{id} stalls; nothing is lost", { id }),
       );
     }
     if (up) add(`timeout ${id}`, t("{id}'s election timer fires now", { id }));
     if (state.servers[id].role === "leader") add(`heartbeat ${id}`, t("{id} sends its heartbeats now", { id }));
-    add(`isolate ${id}`, t("cut every link of {id}", { id }));
+    add(`isolate ${id}`, t("cut all of {id}'s links", { id }));
     add(`disk ${id} fsync=200ms`, t("every write on {id} takes that long", { id }));
     add(`clock ${id} rate=1.5`, t("{id}'s clock runs at that rate", { id }));
   }
@@ -96,7 +96,7 @@ function everyLine(state) {
     add(`cut ${a}-${b}`, t("nothing passes between {a} and {b}", { a, b }));
     add(`cut ${a}>${b}`, t("nothing passes from {a} to {b}", { a, b }));
     add(`cut ${b}>${a}`, t("nothing passes from {a} to {b}", { a: b, b: a }));
-    add(`heal ${a}-${b}`, t("{a} and {b} reach each other again", { a, b }));
+    add(`heal ${a}-${b}`, t("{a} and {b} can reach each other again", { a, b }));
     add(`link ${a}-${b} latency=1s`, t("a message between {a} and {b} takes that long", { a, b }));
     add(`link ${a}-${b} loss=30%`, t("messages between {a} and {b} are lost at random", { a, b }));
   }
@@ -107,20 +107,20 @@ function everyLine(state) {
       add(`transfer ${id}`, t("the leader hands over to {id}", { id }));
     }
     if (standing === "learner") add(`promote ${id}`, t("{id} becomes a voter", { id }));
-    if (standing === "outside") add(`add ${id}`, t("{id} joins as a voter, and counts at once", { id }));
+    if (standing === "outside") add(`add ${id}`, t("{id} joins as a voter and counts immediately", { id }));
     else {
-      add(withShutdown(`remove ${id}`), t("{id} leaves the cluster, and is then shut down", { id }));
-      add(`remove ${id}`, t("{id} leaves the cluster, and keeps running", { id }));
+      add(withShutdown(`remove ${id}`), t("{id} leaves the cluster and is then shut down", { id }));
+      add(`remove ${id}`, t("{id} leaves the cluster but keeps running", { id }));
     }
   }
   const [free] = freeNames(state);
   if (free) {
     add(`add ${free} as=learner`, t("{id} joins as a learner", { id: free }));
-    add(`add ${free}`, t("{id} joins as a voter, and counts at once", { id: free }));
+    add(`add ${free}`, t("{id} joins as a voter and counts immediately", { id: free }));
   }
   add(
     withShutdown(`reconfigure ${ids.slice(0, -1).join(" ") || ids[0]}`),
-    t("change to these voters, and then shut down the others"),
+    t("change to these voters, then shut down the others"),
   );
   add("heal", t("every cut link works again"));
   const half = Math.floor(ids.length / 2);

@@ -2,6 +2,7 @@
 
 /** @import { Send } from "../types/view.js" */
 
+import { enumeration } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 import { staticSite } from "../page/base.js";
 import { html, mount } from "../page/html.js";
@@ -49,12 +50,12 @@ export function kindOf(head, name = "") {
  */
 function tooLarge(name, kind) {
   const size = formatSize(MAX_BYTES[kind]);
-  if (kind === "script") return t("{name} is too large. A script may have at most {size}.", { name, size });
+  if (kind === "script") return t("{name} is too large. A script can be at most {size}.", { name, size });
   const values = { name, size, most: formatSize(MAX_COMMAND_BYTES[kind]) };
   return kind === "trace"
-    ? t("{name} is too large. The lab opens a trace of up to {size}, and orbital-raft verify up to {most}.", values)
+    ? t("{name} is too large. The limit for a trace is {size} in the lab and {most} with orbital-raft verify.", values)
     : t(
-      "{name} is too large. The lab opens up to {size} of uncompressed logs or needed metrics, and orbital-raft import up to {most} a file.",
+      "{name} is too large. The lab opens up to {size} of uncompressed logs or required metrics, and orbital-raft import handles up to {most} per file.",
       values,
     );
 }
@@ -69,7 +70,7 @@ export async function openFile(file, send) {
   if (head === null) {
     return send({
       type: "toast",
-      says: t("{name} cannot be read. If it is a folder, drop a file from it.", { name: file.name }),
+      says: t("{name} can't be read. If it's a folder, drop one of its files instead.", { name: file.name }),
     });
   }
   if (isPage(head)) return openPage(file, send);
@@ -86,7 +87,7 @@ export async function openFile(file, send) {
     return send({ type: "open_log", file, failed });
   }
   const text = await textOf(file, true).catch(() => null);
-  if (text === null) return failed(t("The file is not UTF-8. Save it as UTF-8 and open it again."));
+  if (text === null) return failed(t("The file isn't UTF-8. Save it as UTF-8 and open it again."));
   send({ type: "toast", says: t("Opening {name}", { name: file.name }) });
   send({ type: "open", wanted: { [kind]: text }, failed });
 }
@@ -99,7 +100,7 @@ export async function openFile(file, send) {
 async function openPage(file, send) {
   const failed = (/** @type {string} */ says) => send({ type: "toast", says: `${file.name}: ${says}` });
   const work = await readWorkFile(file.size > MAX_PAGE_BYTES ? "" : await textOf(file));
-  if (work.traces.length === 0) return failed(t("This page has no saved work, or it is damaged."));
+  if (work.traces.length === 0) return failed(t("This page has no saved work, or the work is damaged."));
   send({ type: "open_work", file: work, failed });
 }
 
@@ -114,7 +115,7 @@ export async function openFiles(files, send) {
 
 /** @param {Send} send */
 function refuseOnStaticSite(send) {
-  const says = t("This site opens one script or trace at a time. For logs and etcd’s metrics, install Orbital Raft.");
+  const says = t("This site opens one script or trace at a time. For logs and etcd's metrics, install Orbital Raft.");
   send({ type: "toast", says });
 }
 
@@ -133,7 +134,7 @@ async function neededText(file) {
  */
 async function openTogether(files, send) {
   if (staticSite()) return refuseOnStaticSite(send);
-  const name = files.map((file) => file.name).join(", ");
+  const name = enumeration(files.map((file) => file.name));
   const refuse = (/** @type {string} */ says) => send({ type: "toast", says });
   const texts = [];
   let room = MAX_SCRAPED_BYTES;
@@ -150,8 +151,8 @@ async function openTogether(files, send) {
     } catch (error) {
       return refuse(
         error instanceof DamagedGzip
-          ? t("{name} is a gzip file that is cut off or damaged. Copy or compress it again.", { name: file.name })
-          : t("{name} cannot be read. If it is a folder, drop a file from it.", { name: file.name }),
+          ? t("{name} is a truncated or damaged gzip file. Copy or compress it again.", { name: file.name })
+          : t("{name} can't be read. If it's a folder, drop one of its files instead.", { name: file.name }),
       );
     }
   }
@@ -182,7 +183,7 @@ export function listenToDrops(send) {
   const carriesFile = (/** @type {DragEvent} */ event) => event.dataTransfer?.types.includes("Files") === true;
   const says = staticSite()
     ? t("Drop a Raft script or a trace to open it")
-    : t("Drop a Raft script, a trace, logs or etcd’s metrics to open them");
+    : t("Drop a Raft script, a trace, logs or etcd's metrics to open them");
   const sign = mount(html`<div class="dropsign" hidden>${says}</div>`, document.body);
   addEventListener("dragover", (event) => {
     if (!carriesFile(event)) return;

@@ -10,6 +10,7 @@ import { freeNames } from "../raft/members.js";
 import { describeMove } from "../raft/move_sentences.js";
 import { nextValue } from "../raft/outcomes.js";
 import { MOVE_LABELS } from "../raft/puzzles.js";
+import { clauses } from "../words/punctuation.js";
 import { t, tc } from "../words/translate.js";
 import { itemByShortcut } from "./menus.js";
 import { messageScript } from "./network_menus.js";
@@ -68,10 +69,10 @@ const onLinks = (key, says) => (vm, state) =>
   ) => !why);
 
 /** @param {boolean|undefined} isGranted */
-const voteNote = (isGranted) => isGranted === undefined ? "" : `, ${isGranted ? t("vote granted") : t("vote refused")}`;
+const voteNote = (isGranted) => isGranted !== undefined && (isGranted ? t("vote granted") : t("vote refused"));
 
 /** @param {Message["entries"]} entries */
-const entriesNote = (entries) => entries?.length ? `, ${t("{n:entry|entries}", { n: entries.length })}` : "";
+const entriesNote = (entries) => entries?.length && t("{n:entry|entries}", { n: entries.length });
 
 /**
  * @param {string} key
@@ -82,9 +83,8 @@ const onMessages = (key, adapt = (item) => item) => (vm, state) =>
   state.messages.flatMap((message) => {
     const { id, type, from, to, term, vote_granted, entries } = message;
     const name = type === "AppendEntries" && !entries?.length ? t("Heartbeat") : type;
-    const says = `${from} → ${to} ${name}, ${t("term {term}", { term })}${voteNote(vote_granted)}${
-      entriesNote(entries)
-    }`;
+    const notes = [t("term {term}", { term }), voteNote(vote_granted), entriesNote(entries)];
+    const says = clauses([`${from} → ${to} ${name}`, ...notes]);
     return itemByShortcut(vm, { kind: "message", id: String(id) }, key, says).map((item) =>
       adapt(item, message, state)
     );
@@ -248,9 +248,9 @@ export function moveMenu(move, vm) {
   const items = ITEMS[move](vm, vm.state);
   const none = {
     icon: MOVE_ICONS[move],
-    says: t("There is none at the moment"),
+    says: t("There are none right now"),
     key: "",
-    why: t("There is none at the moment"),
+    why: t("There are none right now"),
   };
   const note = move === "delay" ? tc("delay", "by {time}", { time: longestTimeout(vm.state) }) : "";
   return { title: MOVE_LABELS[move], name: "", note, groups: [items.length > 0 ? items : [none]] };

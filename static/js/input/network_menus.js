@@ -6,6 +6,7 @@
 /** @import { Pair } from "../raft/links.js" */
 
 import { groupsOf, pairsOf } from "../raft/links.js";
+import { clauses, enumeration } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 import { formatDuration } from "../words/numbers.js";
 import { isOffered } from "./gestures.js";
@@ -21,7 +22,7 @@ export function linkNote({ a, b, look, there, odd }) {
   if (odd.latency_us !== null) notes.push(t("takes {duration}", { duration: formatDuration(odd.latency_us) }));
   if (odd.loss) notes.push(t("loses {percent}%", { percent: odd.loss }));
   if (odd.duplicate) notes.push(t("doubles {percent}%", { percent: odd.duplicate }));
-  return notes.join(", ") || t("up");
+  return clauses(notes) || t("up");
 }
 
 /**
@@ -141,7 +142,7 @@ export function messageMenu(id, state, recorded) {
       icon: "clock",
       says: t("Delay…"),
       key: "W",
-      why: byHand ? t("Messages that move by hand wait as long as you like") : undefined,
+      why: byHand ? t("Messages that you move by hand can wait as long as you like") : undefined,
       prompt: {
         title: t("Delay this {type} by", { type: message.type }),
         presets: timePresets(state.settings.latency, [1, 3, 10], (time) => script("delay", time)),
@@ -163,7 +164,7 @@ export function messageMenu(id, state, recorded) {
     title: message.type,
     name: "",
     note: t("{a} to {b}", { a: message.from, b: message.to }),
-    tip: t("The run waits while this is open."),
+    tip: t("The run is paused while this is open."),
     groups: [moves, [{ icon: "help", says: t("Why?"), key: "", action: { type: "inspect" } }, {
       icon: "fork",
       says: recorded ? t("Go to before it was sent") : t("Go back to before it was sent"),
@@ -186,7 +187,7 @@ export function regionMenu(id, state) {
     pair,
   ) => `heal ${pair.id}`);
   if (heals.length === 0) return null;
-  const named = (/** @type {string[]} */ group) => [...group].sort().join(", ");
+  const named = (/** @type {string[]} */ group) => enumeration([...group].sort());
   const merges = others.length < 2 ? [] : others.map((other) => {
     const groups = [[...own, ...other], ...others.filter((group) => group !== other)];
     return {

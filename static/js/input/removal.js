@@ -34,9 +34,12 @@ export const serversToShutDown = (removed, vm, state) => removed.filter((id) => 
 export function describeLeftRunning(removed, state) {
   const unaware = removed.filter((id) => disruptsIfRemoved(state, id));
   if (unaware.length > 0) {
-    return t("Nobody tells {ids} of the removal. Left running, such a server times out and deposes each leader.", {
-      ids: list(unaware),
-    });
+    return t(
+      "Nobody tells {ids} about the removal. If left running, such a server times out and keeps deposing the leader.",
+      {
+        ids: list(unaware),
+      },
+    );
   }
   return t("Removal doesn't stop {ids}. A server that doesn't learn of its removal keeps asking for votes.", {
     ids: list(removed),

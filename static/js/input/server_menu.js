@@ -72,7 +72,7 @@ function timerItems(id, server) {
       says: t("Send heartbeat"),
       key: "⇧E",
       script: `heartbeat ${id}`,
-      why: down ?? (leads ? undefined : t("{id} does not lead, so it sends no heartbeats", { id })),
+      why: down ?? (leads ? undefined : t("{id} isn't the leader, so it doesn't send heartbeats", { id })),
     },
   ];
 }
@@ -118,7 +118,7 @@ function partitionItems(id, state) {
   const isAlone = others.length > 0 && sides.some((side) => side.length === 1 && side[0] === id);
   const moves = others.map((side) => ({
     icon: "transfer",
-    says: t("Move to {id}’s side", { id: side.toSorted()[0] }),
+    says: t("Move to {id}'s side", { id: side.toSorted()[0] }),
     key: "",
     script: moveScript(state, id, side),
   }));
@@ -156,7 +156,7 @@ function environmentItems(id, state) {
       says: t("Change its clock…"),
       key: "K",
       prompt: {
-        title: t("Clock of {id}", { id }),
+        title: t("{id}'s clock", { id }),
         presets: ["0.5", "0.8", "1.25", "1.5", "2", "1"].map((rate) => ({
           says: rate === "1" ? t("as usual") : `×${rate}`,
           script: `clock ${id} rate=${rate}`,
@@ -194,7 +194,7 @@ export function whyNoReconfiguration(state) {
   const [, { log, commit_index, configuration }] = leader;
   const open = log.entries.some(({ kind, index }) => kind === "configuration" && index > commit_index);
   return open || configuration.outgoing_voters.length > 0
-    ? t("The last membership change is not committed yet")
+    ? t("The last membership change isn't committed yet")
     : undefined;
 }
 
@@ -209,14 +209,14 @@ function maintenanceItems(id, server, state) {
   const leader = leaderToAsk(state);
   const status = membershipStatus(state, id);
   const nothing = server.last_applied <= server.log.snapshot.index
-    ? t("{id} has applied nothing since its last snapshot", { id })
+    ? t("{id} hasn't applied anything since its last snapshot", { id })
     : undefined;
   const noTransfer = leader
     ? (leader[0] === id
-      ? t("{id} already leads", { id })
+      ? t("{id} is already the leader", { id })
       : status === "voter" || status === "joining"
       ? down
-      : t("{id} is not a voter", { id }))
+      : t("{id} isn't a voter", { id }))
     : t("There is no leader to ask");
   return [
     {
@@ -251,7 +251,7 @@ function membershipItems(id, vm, state) {
       why: why ?? (lags ? t("{id} lacks some of the committed entries", { id }) : undefined),
     }
     : status === "outside"
-    ? { icon: "check", says: t("Add as a voter at once"), key: "V", script: `add ${id}`, why }
+    ? { icon: "check", says: t("Add as a voter immediately"), key: "V", script: `add ${id}`, why }
     : {
       icon: "check",
       says: t("Promote to voter"),
@@ -261,7 +261,7 @@ function membershipItems(id, vm, state) {
     };
   const { voters } = configurationFor(state, id);
   const whyStays = status === "outside"
-    ? t("{id} is not a voter", { id })
+    ? t("{id} isn't a voter", { id })
     : voters.length === 1 && voters[0] === id
     ? t("{id} is the last voter", { id })
     : undefined;
@@ -275,7 +275,7 @@ function membershipItems(id, vm, state) {
     says: t("Force a new cluster"),
     title: t("Make {id} the only member", { id }),
     script: `force ${id}`,
-    note: t("Left running, the other servers may continue as a second cluster."),
+    note: t("If left running, the other servers may continue as a second cluster."),
   };
   const others = Object.keys(state.servers).filter((other) => other !== id);
   return [
@@ -358,7 +358,7 @@ export function serverMenu(id, vm, state) {
     groups,
     hint: isRemoved(state, id) && server.up
       ? t(
-        "Removing a server does not stop it. If it has not heard of its removal, it keeps asking for votes. Crash it to switch it off.",
+        "Removing a server doesn't stop it. If it doesn't know it was removed, it keeps asking for votes. Crash it to turn it off.",
       )
       : "",
     tip: isOffered(vm, `isolate ${id}`) ? t("You can also drag the server.") : "",

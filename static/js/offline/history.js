@@ -126,7 +126,7 @@ function drawChart(shown) {
       to: each.to ?? each.from + .5,
       isUnknown: each.to === null,
       unknownLabel: t("unknown outcome"),
-      mark: each.isImpossible ? reason || t("No order of the red operations explains this result.") : undefined,
+      mark: each.isImpossible ? reason || t("No ordering of the red operations explains this result.") : undefined,
     })),
   ];
   return historyChart(...placeInSlots(spans.sort((one, other) => one.from - other.from)));

@@ -4,6 +4,7 @@ import { measuredCharts, STATES } from "../views/metrics/charts.js";
 import { Dashboard } from "../views/metrics/dashboard.js";
 import { isFlat } from "../views/metrics/geometry.js";
 import { html, mount } from "../page/html.js";
+import { enumeration } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 
 /** @type {import("../generated/state.js").Sample[]} */
@@ -31,8 +32,8 @@ dashboard.show({
     format: (time_us) => new Date(time_us / 1000).toISOString().slice(start, end).replace("T", " "),
   },
 });
-const folded = t("Folded away, because they are flat: {charts}.", {
-  charts: flat.map(({ title }) => title).join(", "),
+const folded = t("Hidden because they're flat: {charts}.", {
+  charts: enumeration(flat.map(({ title }) => title)),
 });
 document.getElementById("dashboard")?.append(
   dashboard.node,

@@ -39,7 +39,7 @@ export function describeDeadline({ due, closes, open }) {
   if (time === null) return late ? { seconds: Infinity, date: late, left: "", warning: "" } : null;
   const [seconds, date] = [secondsTo(time * 1000), shownDeadline(time)];
   const minutes = WARNINGS.find((each) => seconds <= each * 60);
-  const warning = seconds === 0 ? t("The time is up.") : minutes &&
+  const warning = seconds === 0 ? t("Time is up.") : minutes &&
     (isDueNext
       ? t("It is due within {minutes:minute|minutes}. After that, answers are late.", { minutes })
       : t("It closes within {minutes:minute|minutes}. Only submitted answers count.", { minutes }));

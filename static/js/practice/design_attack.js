@@ -72,7 +72,7 @@ export class DesignAttack {
     try {
       await showInLab({ title, caption, script, start: 0, tab: null }, at("/"), t("Back to your rules"));
     } catch {
-      this.#error = t("The demonstration could not be loaded.");
+      this.#error = t("The demonstration couldn't be loaded.");
       this.#draw();
     }
   }
@@ -80,15 +80,15 @@ export class DesignAttack {
   #verdict() {
     if (this.#broken) {
       const { says, scenario, clash, script } = this.#broken;
-      const heading = clash.length > 1 ? t("These rules hold alone, but not together.") : t("Broken.");
+      const heading = clash.length > 1 ? t("These rules hold individually, but not together.") : t("Broken.");
       const watch = script && button(t("Watch this run"), () => this.#watch(heading, says, script), { icon: "play" });
       const links = [...clash, ...scenario ? [scenario] : []].map((each) => html`<p>${this.blame(each)}</p>`);
       return html`<p><b>${heading}</b>${" "}${says}</p>${watch}${links}${this.#error && html`<p>${this.#error}</p>`}`;
     }
     if (this.#isRunning) return html`<p>${t("Crashing servers, cutting links, delaying messages…")}</p>`;
     const says = this.design.isComplete
-      ? t("No property broke, and the cluster recovered every time.")
-      : t("No break yet, although an open round still has a rule that can be broken.");
+      ? t("No property was broken, and the cluster recovered every time.")
+      : t("No break yet, but an unfinished round still has a rule that can be broken.");
     return html`<p>${this.#error || says}</p>`;
   }
 

@@ -33,7 +33,7 @@ export function describeRule({ needed, tries, window }) {
   if (window > 0) return t("Get {needed} of your last {window} right.", { needed, window });
   return tries === 1
     ? t("You have one attempt.")
-    : t("Solve {needed} of at most {tries} problems. One mistake costs nothing.", { needed, tries });
+    : t("Get {needed} right out of at most {tries} problems. One mistake doesn't cost anything.", { needed, tries });
 }
 
 /** @param {Pick<ExerciseProgress, "earned"|"points">} exercise */

@@ -22,7 +22,7 @@ export const drawHint = (text, index) => html`<p><b>${LABELS[index]}</b> ${text}
  */
 export function createHints(load, counts, redraw) {
   const task = new Task(redraw);
-  const firstLabel = counts ? t("Show a hint (the problem will not count)") : t("Show a hint");
+  const firstLabel = counts ? t("Show a hint (the problem won't count)") : t("Show a hint");
   /** @type {string[]|undefined} */
   let hints;
   let shown = 0;

@@ -99,7 +99,7 @@ export function mountProblem(element, problem, options = {}) {
 
   /** @returns {void} */
   function draw() {
-    if (!shown) return void render(errorLine(t("This page cannot show this problem. Reload it.")), root);
+    if (!shown) return void render(errorLine(t("This page can't show this problem. Reload it.")), root);
     const { part, result, isOpen, task, form, help, proof } = shown;
     const number = position + 1;
     const counter = problem.parts

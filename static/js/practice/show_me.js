@@ -24,7 +24,7 @@ const STATES = {
   paused: {
     symbol: "play",
     label: tc("demonstration", "Play"),
-    status: t("Use the timeline to step through the run, and Why to see the rule behind each step."),
+    status: t("Use the timeline to step through the run, and open Why to see the rule behind each step."),
   },
   ended: {
     symbol: "restart",
@@ -102,7 +102,7 @@ export async function showHarm(lab, variant) {
     saveInTab("watched harm", true);
     await showInLab({ title, caption, script, start, tab: null, harm }, at("/"));
   } catch (error) {
-    lab.notify({ says: error instanceof NoRoom ? error.message : t("The demonstration could not be loaded.") });
+    lab.notify({ says: error instanceof NoRoom ? error.message : t("The demonstration couldn't be loaded.") });
   }
 }
 
@@ -117,7 +117,7 @@ function describeHarm({ says, property }, vm, hasHappened) {
   const why = property && (violation || hasHappened) &&
     t("{property} is broken. {says}", {
       property: propertyName(property),
-      says: violation?.says ?? t("Raft would answer, because a majority can talk to each other."),
+      says: violation?.says ?? t("Raft would answer because a majority of the servers can talk to each other."),
     });
   const suffered = hasHappened && (says ?? t("No client notices anything."));
   return html`

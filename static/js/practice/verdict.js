@@ -3,6 +3,7 @@
 import { at } from "../page/base.js";
 import { html, icon } from "../page/html.js";
 import { button } from "../page/buttons.js";
+import { withSemicolons } from "../words/punctuation.js";
 import { t, tc } from "../words/translate.js";
 import { errorLine } from "./task.js";
 
@@ -22,7 +23,7 @@ const TITLES = {
  */
 export function drawVerdict({ response, verdict }, showMe, task) {
   const { correct, misconception, explanation, demonstrations, marking, scenario } = verdict;
-  const answer = Object.values(verdict.solution_text).join("; ");
+  const answer = withSemicolons(Object.values(verdict.solution_text));
   const solution = marking ? t("One right answer: {answer}", { answer }) : t("Right answer: {answer}", { answer });
   const look = !response ? "solution" : correct ? "correct" : "wrong";
   const options = { icon: "play", "data-does": "show-me", ...task.buttonState };

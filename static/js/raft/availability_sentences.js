@@ -29,7 +29,9 @@ const share = (quorums, ids) => outOfVoters(quorums, ({ voters }) => voters.filt
 
 /** @param {Quorum[]} quorums */
 function needed([first, second]) {
-  return second ? t("{first} and {second}", { first: first.needed, second: second.needed }) : String(first.needed);
+  return second
+    ? t("{first} old and {second} new", { first: first.needed, second: second.needed })
+    : String(first.needed);
 }
 
 /**
@@ -42,11 +44,7 @@ function shortfall(quorums, ids) {
   const present = (/** @type {Quorum} */ { voters }) => voters.filter((id) => ids.includes(id)).length;
   const short = quorums.filter((one) => present(one) < one.needed);
   const isOne = short.length === 1 && present(short[0]) === 1;
-  if (short.length === 2) {
-    const both = t("{first} old and {second} new", { first: short[0].needed, second: short[1].needed });
-    return { isOne, share: share(quorums, ids), needed: both };
-  }
-  if (quorums.length === 1 || short.length === 0) return { isOne, share: share(quorums, ids), needed: needed(quorums) };
+  if (quorums.length === 1 || short.length !== 1) return { isOne, share: share(quorums, ids), needed: needed(quorums) };
   const count = share(short, ids);
   const named = short[0] === quorums[0] ? t("{count} old voters", { count }) : t("{count} new voters", { count });
   return { isOne, share: named, needed: needed(short) };
@@ -69,11 +67,11 @@ function describeStuck({ servers }, { informed, obstacle, may_have_leader }) {
       : t("Only {share} are up, and a majority is {needed}.", few),
     disks: t("Only {share} can store entries, and a majority is {needed}.", few),
     links: working.length < up.length
-      ? t("No server reaches {share} that can store entries.", majority)
+      ? t("No server can reach {share} that can store entries.", majority)
       : sizes.size > 1 && quorums.length === 1
-      ? t("No server reaches a majority of its own voters.")
-      : t("No server reaches a majority, which is {share}.", majority),
-    logs: t("No server that reaches a majority can get its votes."),
+      ? t("No server can reach a majority of its own voters.")
+      : t("No server can reach a majority ({share}).", majority),
+    logs: t("No server that can reach a majority can win its votes."),
   }[obstacle ?? "links"];
   return `${reason} ${may_have_leader ? t("No write can commit.") : t("No leader can be elected.")}`;
 }
@@ -86,7 +84,7 @@ function describeStuck({ servers }, { informed, obstacle, may_have_leader }) {
 function describeFacts(state, { informed: id, group, has_quorum, rivals }) {
   const { role, up, quorums, transfer } = state.servers[id];
   if (!up || role !== "leader") {
-    if (state.settings.variant.includes(MANUAL_FAILOVER)) return t("There is no leader until a person names one.");
+    if (state.settings.variant.includes(MANUAL_FAILOVER)) return t("There is no leader until someone names one.");
     const running = Object.keys(state.servers).filter((one) => state.servers[one].up);
     return t("There is no leader. Servers up: {share}. Votes needed: {needed}.", {
       share: share(quorums, running),
@@ -95,20 +93,22 @@ function describeFacts(state, { informed: id, group, has_quorum, rivals }) {
   }
   const short = shortReach(state, id);
   const values = { id, share: share(quorums, short?.ids ?? group), needed: needed(quorums) };
-  if (short?.lacks === "replies") return t("{id} leads, but it hears only {share}, and needs {needed}.", values);
-  if (short) return t("{id} leads, but it reaches only {share}, and needs {needed}.", values);
-  if (!isWorking(state.servers[id])) return t("{id} leads, but it cannot store entries now.", values);
-  if (!has_quorum) return t("{id} leads, but only {share} can store its entries. It needs {needed}.", values);
+  if (short?.lacks === "replies") {
+    return t("{id} is leader but hears from only {share} and needs {needed}.", values);
+  }
+  if (short) return t("{id} is the leader but reaches only {share} and needs {needed}.", values);
+  if (!isWorking(state.servers[id])) return t("{id} is the leader but can't store entries right now.", values);
+  if (!has_quorum) return t("{id} is the leader, but only {share} can store its entries. It needs {needed}.", values);
   if (transfer) {
-    return t("{id} leads, but it takes no writes while it hands over to {to}.", { id, to: transfer.target });
+    return t("{id} is the leader but isn't taking writes while it hands over to {to}.", { id, to: transfer.target });
   }
   const { term } = state.servers[id];
   const later = group.filter((one) => state.servers[one].term > term);
   if (later.length > 0) {
-    return t("{id} still leads term {term}, but a later term has begun on {ids}.", { id, term, ids: list(later) });
+    return t("{id} still leads term {term}, but {ids} moved on to a later term.", { id, term, ids: list(later) });
   }
-  const sentence = t("{id} leads. It reaches {share}, and needs {needed}.", values);
-  return rivals.length > 0 ? `${sentence} ${t("{ids} may depose it.", { ids: list(rivals) })}` : sentence;
+  const sentence = t("{id} is the leader. It reaches {share} and needs {needed}.", values);
+  return rivals.length > 0 ? `${sentence} ${t("{ids} may force it to step down.", { ids: list(rivals) })}` : sentence;
 }
 
 /**
@@ -119,9 +119,9 @@ function describeVerdict(state, availability) {
   const { verdict, informed: id, group } = availability;
   const { quorums } = state.servers[id];
   const values = { id, share: share(quorums, group), needed: needed(quorums) };
-  if (verdict === "commits") return t("Writes can commit: {id} reaches {share}, and needs {needed}.", values);
+  if (verdict === "commits") return t("Writes can commit: {id} reaches {share} and needs {needed}.", values);
   if (verdict === "elects") {
-    return t("Writes wait for an election: {share} can vote, and a leader needs {needed}.", values);
+    return t("Writes are waiting for an election: {share} can vote, and a leader needs {needed}.", values);
   }
   return verdict === "stuck" ? describeStuck(state, availability) : describeFacts(state, availability);
 }
@@ -133,12 +133,12 @@ function describeVerdict(state, availability) {
  */
 function describeOtherLeaders(state, { verdict, informed }) {
   const others = leadersOf(state).map(([id]) => id).filter((id) => verdict === "elects" || id !== informed);
-  if (others.length > 1) return t("{ids} still believe that they lead.", { ids: list(others) });
+  if (others.length > 1) return t("{ids} each still think they're the leader.", { ids: list(others) });
   if (others.length === 0) return "";
   const [id, { role, term }] = [others[0], state.servers[informed]];
   return id !== informed && role === "leader" && state.servers[id].term === term
     ? t("{id} also leads term {term}.", { id, term })
-    : t("{id} still believes that it leads.", { id });
+    : t("{id} still thinks it's the leader.", { id });
 }
 
 /**
@@ -147,7 +147,7 @@ function describeOtherLeaders(state, { verdict, informed }) {
  */
 export function describeImported(state) {
   const isListed = !Object.values(state.servers).some((one) => isUnknown(one, "members"));
-  return isListed ? describeQuorums(quorumsOf(state)) : t("The log does not list the members");
+  return isListed ? describeQuorums(quorumsOf(state)) : t("The log doesn't list the members");
 }
 
 /**
@@ -164,7 +164,7 @@ export function describeAvailability(state) {
   const parts = [describeVerdict(state, availability), disagreement || describeOtherLeaders(state, availability)];
   const brief = {
     commits: t("Writes can commit."),
-    elects: t("Writes wait for an election."),
+    elects: t("Writes are waiting for an election."),
     stuck: t("No write can commit."),
     unknown: parts[0],
   }[availability.verdict];

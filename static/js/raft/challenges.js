@@ -25,7 +25,7 @@ import { describeMove } from "./move_sentences.js";
  * @type {Record<string, [goal: string, done: string]>}
  */
 const HARMS = {
-  lost_write: [t("Lose a confirmed write"), t("A confirmed write is gone")],
+  lost_write: [t("Lose an acknowledged write"), t("An acknowledged write is gone")],
   stale_read: [t("Make a read return an old value"), t("A read is stale")],
   different_values: [t("Make two servers hold different values"), t("Two servers hold different values")],
   ran_twice: [t("Make one request run twice"), t("A command runs twice")],
@@ -54,10 +54,10 @@ const MOVES = [
   [/^settle$/, () => t("Let all messages arrive")],
   [/^run (\w+)$/, (time) => t("Let {time} pass", { time: duration(time) })],
   [/^set timers=auto$/, () => t("Let the timers run")],
-  [/^set noop=off$/, () => t("Turn the no-op on election off")],
+  [/^set noop=off$/, () => t("Turn off the no-op on election")],
   [/^client \w+ append (\w+) (\w+)/, (key, value) => t("Append {value} to {key}", { key, value })],
-  [/^client \w+ get (\w+) read=lease to=(\w+)/, (key, id) => t("Read {key} from {id}, under its lease", { key, id })],
-  [/^client \w+ get (\w+) read=log to=(\w+)/, (key, id) => t("Read {key} from {id}, through its log", { key, id })],
+  [/^client \w+ get (\w+) read=lease to=(\w+)/, (key, id) => t("Read {key} from {id} using its lease", { key, id })],
+  [/^client \w+ get (\w+) read=log to=(\w+)/, (key, id) => t("Read {key} from {id} through its log", { key, id })],
   [/^cut (\w+)>(\w+)/, (a, b) => t("Cut only {a} to {b}", { a, b })],
   [/^duplicate (\w+)>(\w+)/, (a, b) => t("Duplicate a message from {a} to {b}", { a, b })],
   [/^drop (\w+)>(\w+) all/, (a, b) => t("Drop all messages from {a} to {b}", { a, b })],
@@ -70,12 +70,12 @@ const MOVES = [
     /^delay (\w+)>(\w+) .*?(\w+)$/,
     (a, b, time) => t("Delay a message from {a} to {b} by {time}", { a, b, time: duration(time) }),
   ],
-  [/^disk (\w+) fsync=([1-9]\w+)$/, (id, time) => t("Make the disk of {id} take {time}", { id, time: duration(time) })],
-  [/^clock (\w+) rate=(.+)/, (id, rate) => t("Run the clock of {id} at {rate} times its speed", { id, rate })],
+  [/^disk (\w+) fsync=([1-9]\w+)$/, (id, time) => t("Make {id}'s disk take {time}", { id, time: duration(time) })],
+  [/^clock (\w+) rate=(.+)/, (id, rate) => t("Run {id}'s clock at {rate} times normal speed", { id, rate })],
   [/^add (\w+)$/, (id) => t("Add {id} as a voter", { id })],
   [/^remove (\w+) to=(\w+)/, (removed, id) => t("Ask {id} to remove {removed}", { id, removed })],
   [/^reconfigure (.+)/, (ids) => t("Change the voters to {ids}", { ids: list(ids.split(" ")) })],
-  [/^transfer (\w+)/, (id) => t("Transfer the leadership to {id}", { id })],
+  [/^transfer (\w+)/, (id) => t("Transfer leadership to {id}", { id })],
 ];
 
 /**
@@ -97,7 +97,7 @@ export function describeChallengeMove(move, state) {
  */
 export function describeStart({ set_up }) {
   const id = [...set_up.matchAll(/^timeout (\w+)\nsettle$/gm)].at(-1)?.[1];
-  return id ? t("{id} leads at the start.", { id }) : "";
+  return id ? t("{id} starts as the leader.", { id }) : "";
 }
 
 /**

@@ -14,10 +14,10 @@ export function citation(section) {
 /** @param {string} section */
 export function citationTitle(section) {
   if (section.startsWith("diss.")) {
-    return t("Section {section} of Ongaro’s dissertation", { section: section.replace(/^diss\.\s*/, "") });
+    return t("Section {section} of Ongaro's dissertation", { section: section.replace(/^diss\.\s*/, "") });
   }
   if (section.startsWith("raft-dev")) {
-    return t("Ongaro’s correction of his dissertation, on the mailing list raft-dev, July 2015");
+    return t("Ongaro's correction to his dissertation, on the raft-dev mailing list, July 2015");
   }
   if (section.startsWith("Figure ")) {
     return t("Figure {figure} of the Raft paper, extended version", { figure: section.slice(7) });

@@ -39,7 +39,7 @@ export function describe(state) {
   const term = Math.max(...Object.values(state.servers).map((server) => server.term));
   const describeCandidate = (/** @type {string} */ id) =>
     state.settings.variant.includes(MANUAL_FAILOVER)
-      ? t("{id} is named to lead.", { id })
+      ? t("{id} is named the leader.", { id })
       : t("{id} is a candidate (votes: {tally}).", { id, tally: describeTally(election(state, id).circles) });
   const candidates = each((id, { up, role }) => up && role === "candidate" && describeCandidate(id));
   const leaders = each((id, server) =>
@@ -48,7 +48,7 @@ export function describe(state) {
       ? t("{id} still leads term {term}.", { id, term: server.term })
       : isUnknown(server, "commit")
       ? t("{id} leads.", { id })
-      : t("{id} leads, commit {commit}.", { id, commit: server.commit_index }))
+      : t("{id} is the leader, commit {commit}.", { id, commit: server.commit_index }))
   );
   return [
     ...state.violations.filter(isUnsafe).slice(0, 1).map(() => t("Safety is broken.")),

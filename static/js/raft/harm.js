@@ -53,7 +53,7 @@ function lostWrite(outcome, state) {
   const fate = holders.length === 0
     ? t("It is gone.")
     : named.every((id) => replaced_on.includes(id))
-    ? t("Another entry has its place on {ids}.", { ids: list(named) })
+    ? t("A different entry is in its place on {ids}.", { ids: list(named) })
     : t("It is missing on {ids}.", { ids: list(named) });
   // If no log has it and nobody leads, the servers that had committed it and let it go are to blame.
   const deleters = state.violations.flatMap(({ property, servers }) => property === "monotonic_commit" ? servers : []);
@@ -94,7 +94,7 @@ function staleRead(outcome) {
   return {
     outcome,
     says: missed
-      ? t("A client read {read} after {write} was confirmed.", { read, write: describeWrite(missed) })
+      ? t("A client read {read} after {write} was acknowledged.", { read, write: describeWrite(missed) })
       : t("A client read {read}, which was out of date.", { read }),
     wrong: blame(server ? [server] : [], ...staleWordings(outcome.operation.read)),
     trace: traceOf(missed && { index: missed.index, what: describeOperation(missed) }, t("Missed")),
@@ -110,7 +110,7 @@ function contradiction(outcome) {
   const [first, second] = (outcome.wrong?.results ?? []).slice(-2).map((result) => `${key} = ${result ?? t("none")}`);
   const says = first === second
     ? t("Clients read {first} before and after it was overwritten.", { first })
-    : t("Clients read {first}, and then {second}. No order of the writes explains all the reads.", { first, second });
+    : t("Clients read {first} and then {second}. No order of the writes explains all the reads.", { first, second });
   return { outcome, says, wrong: {}, trace: null };
 }
 
@@ -134,7 +134,7 @@ function repeatedWrite(outcome) {
  */
 const falseRefusal = (outcome) => ({
   outcome,
-  says: t("The client was told that {write} had failed. It took effect.", { write: describeWrite(outcome.operation) }),
+  says: t("The client was told that {write} failed, but it took effect.", { write: describeWrite(outcome.operation) }),
   wrong: {},
   trace: traceOf(outcome, t("Refused")),
 });

@@ -76,7 +76,7 @@ export function describeTraffic(event, step, state, previous) {
   }
   if (whole?.entries?.length === 0) return t("{to} gets a heartbeat from {from}.", values);
   if (state?.servers[to]?.role !== "leader" || term !== values.own) return "";
-  if (type === "RequestVoteReply") return t("{from}'s reply changes nothing: {to} has won already.", values);
+  if (type === "RequestVoteReply") return t("{from}'s reply changes nothing: {to} has already won.", values);
   if (type !== "AppendEntriesReply") return "";
   return whole?.success === false
     ? say("events.refusal_arrived", { voter: from, server: to })
@@ -134,7 +134,7 @@ export function narrate(step, state = null, previous = null) {
   /** @param {Event} event */
   function describe(event) {
     if (event.kind === "ElectionStarted" && ["timer", "intervention"].includes(step.cause.kind)) {
-      return `${t("{id}'s election timer ran out.", { id: event.server })} ${describeEvent(event)}`;
+      return `${t("{id}'s election timer expired.", { id: event.server })} ${describeEvent(event)}`;
     }
     const isLink = event.kind === "LinkCut" || event.kind === "LinkHealed";
     return (isLink && previous && state && describeSides(previous, state)) || describeEvent(event, state);

@@ -7,6 +7,7 @@ import { describeTally } from "./quorum_sentences.js";
 import { wrongAnswerTo } from "./status.js";
 import { committedIn } from "./committed.js";
 import { formatDuration, seconds } from "../words/numbers.js";
+import { clauses } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 
 /**
@@ -98,8 +99,8 @@ function isRedirected({ server, redirects, retries }, { servers }) {
  */
 export function describeWait(operation, state) {
   const { server: id } = operation;
-  if (!id) return t("looks for the leader");
-  return isRedirected(operation, state) ? t("redirected to {id}", { id }) : t("waits for {id}", { id });
+  if (!id) return t("looking for the leader");
+  return isRedirected(operation, state) ? t("redirected to {id}", { id }) : t("waiting for {id}", { id });
 }
 
 /**
@@ -109,7 +110,7 @@ export function describeWait(operation, state) {
  */
 function pendingNote(operation, state) {
   if (operation.index === null) return describeWait(operation, state);
-  return [t("index {index}", { index: operation.index }), replicaNote(operation, state)].filter(Boolean).join(", ");
+  return clauses([t("index {index}", { index: operation.index }), replicaNote(operation, state)]);
 }
 
 /** @param {number} us */
@@ -147,8 +148,8 @@ function appliedAt(client, operation, state) {
 /** @param {WrongAnswer} wrong */
 const describeWrong = ({ kind }) =>
   ({
-    gone: t("was done, and is lost"),
-    disputed: t("was done, but logs disagree"),
+    gone: t("succeeded, then was lost"),
+    disputed: t("succeeded, but logs disagree"),
     twice: t("ran twice"),
     denied: t("refused"),
     stale: t("stale"),
@@ -180,7 +181,7 @@ function classify(client, operation, state) {
   return {
     kind: "ok",
     index: applied,
-    note: [applied === null ? "" : t("index {index}", { index: applied }), took(operation)].filter(Boolean).join(", "),
+    note: clauses([applied !== null && t("index {index}", { index: applied }), took(operation)]),
   };
 }
 

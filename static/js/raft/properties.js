@@ -12,27 +12,30 @@ const PROPERTY_TEXTS = {
   leader_append_only: [t("Leader Append-Only"), t("A leader never rewrites its log")],
   log_matching: [t("Log Matching"), t("Same index and term, same prefix")],
   leader_completeness: [t("Leader Completeness"), t("Committed entries reach later leaders")],
-  state_machine_safety: [t("State Machine Safety"), t("No two servers apply different entries at an index")],
+  state_machine_safety: [t("State Machine Safety"), t("No two servers apply different entries at the same index")],
   linearizability: [t("Linearizability"), t("Client history fits one order, not counting local reads")],
-  one_vote_per_term: [t("One vote per term"), t("One vote per server and term, even after a crash")],
+  one_vote_per_term: [t("One vote per term"), t("One vote per server per term, even after a crash")],
   commit_backing: [
     t("Commit backing"),
-    t("An entry is committed as soon as it is on a majority of disks, and not before"),
+    t("An entry is committed as soon as it's on a majority of disks, and not before"),
   ],
-  durability: [t("Durability"), t("What a server promised is on its disk")],
-  leader_term: [t("Leaders of their term"), t("A leader was elected in its term, and steps down in a newer one")],
-  own_term_commit: [t("Commits of the own term"), t("A leader commits entries of its own term by counting")],
-  monotonic_commit: [t("Commit only grows"), t("commitIndex never falls, nothing up to it is removed")],
-  monotonic_term: [t("Terms only grow"), t("Terms never fall, on disk or along a log")],
-  monotonic_match: [t("Match only grows"), t("matchIndex never falls, and stays below nextIndex")],
-  apply_order: [t("Apply order"), t("Entries are applied in order, none left out")],
+  durability: [t("Durability"), t("Whatever a server has promised is on its disk")],
+  leader_term: [
+    t("Leaders of their term"),
+    t("A leader was elected in its term and steps down in a newer one"),
+  ],
+  own_term_commit: [t("Current-term commits"), t("A leader commits entries from its own term by counting copies")],
+  monotonic_commit: [t("Commit only grows"), t("commitIndex never decreases, and no entry up to it is removed")],
+  monotonic_term: [t("Terms only grow"), t("Terms never decrease, on disk or along a log")],
+  monotonic_match: [t("Match only grows"), t("matchIndex never decreases and stays below nextIndex")],
+  apply_order: [t("Apply order"), t("Entries are applied in order, with none skipped")],
   exactly_once: [t("Exactly-once execution"), t("A retried command takes effect once")],
   configuration: [
     t("Members and majorities"),
-    t("A leader has the votes of a majority, and the voters change one step at a time"),
+    t("A leader has a majority of the votes, and the voters change one step at a time"),
   ],
-  snapshot: [t("Snapshots"), t("A snapshot holds what was applied, sessions and members too")],
-  lease_exclusion: [t("Leases"), t("Nobody else leads while a lease is valid")],
+  snapshot: [t("Snapshots"), t("A snapshot holds everything applied, including sessions and members")],
+  lease_exclusion: [t("Leases"), t("No other server is leader while a lease is valid")],
   liveness: [t("Liveness"), t("Once faults end, the cluster recovers in time")],
 };
 
@@ -44,7 +47,7 @@ const HARMS = {
   election_safety: t("one term has had two leaders."),
   leader_completeness: t("the new leader lacks a committed entry."),
   state_machine_safety: t("two servers disagree about what happened."),
-  linearizability: t("a client got an answer that cannot be right."),
+  linearizability: t("a client got an answer that can't be right."),
 };
 
 /**
@@ -61,8 +64,8 @@ export const harmOf = (finding) => isUnsafe(finding) ? HARMS[finding.property] ?
 export const isUnsafe = ({ property, servers }) =>
   UNSAFE_PROPERTIES.has(property) && !(property === "election_safety" && servers.length === 1);
 
-const RISK_OF_RIVALS = t("One term could now get two leaders.");
-const RISK_OF_LOSS = t("A confirmed write could now be lost.");
+const RISK_OF_RIVALS = t("One term could now have two leaders.");
+const RISK_OF_LOSS = t("An acknowledged write could now be lost.");
 const RISK_OF_DIVERGENCE = t("Two servers could now hold different values.");
 const RISK_OF_DELAY = t("Writes can now wait longer than they need to.");
 
@@ -76,19 +79,19 @@ const RISKS = {
   "found.next_index_not_beyond": RISK_OF_DELAY,
   "found.commit_index_went_back": t("The server has forgotten that some entries are committed."),
   "found.discarded_matching_log": RISK_OF_LOSS,
-  "found.entry_not_on_disk": t("A crash could now lose a confirmed write."),
+  "found.entry_not_on_disk": t("A crash could now lose an acknowledged write."),
   election_safety: RISK_OF_RIVALS,
   one_vote_per_term: RISK_OF_RIVALS,
   leader_term: RISK_OF_RIVALS,
   monotonic_term: RISK_OF_RIVALS,
-  durability: t("After a crash, the server would not remember what it has promised."),
+  durability: t("After a crash, the server would forget what it promised."),
   commit_backing: RISK_OF_LOSS,
   own_term_commit: t("A later leader could still replace that entry."),
   monotonic_commit: RISK_OF_LOSS,
-  monotonic_match: t("The leader could count a copy that does not exist."),
+  monotonic_match: t("The leader could count a copy that doesn't exist."),
   apply_order: RISK_OF_DIVERGENCE,
   snapshot: RISK_OF_DIVERGENCE,
-  configuration: t("Without Raft’s rules for majorities, two groups could decide differently."),
+  configuration: t("Without Raft's majority rules, two groups could make different decisions."),
   lease_exclusion: t("A read could now return an old value."),
 };
 
@@ -110,7 +113,7 @@ export function describeFinding(finding) {
   // A program that crashes or sends nonsense has made no decision.
   if (property === "program") return says;
   // Playback continues, so the sentence needs a time to stay true.
-  return t("At {seconds} s, not as in Raft: {says}", { seconds: seconds(finding.time_us, 1), says });
+  return t("At {seconds} s, unlike Raft: {says}", { seconds: seconds(finding.time_us, 1), says });
 }
 
 /** @param {string} property */

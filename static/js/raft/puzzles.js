@@ -36,5 +36,5 @@ export const MOVE_LABELS = {
 /** @param {boolean} hasTimers */
 export const describeTimerRule = (hasTimers) =>
   hasTimers
-    ? t("Timers fire by themselves while time runs. Letting time run costs no move.")
-    : t("Timers fire only on your command. Messages arrive only when you let time run, which costs no move.");
+    ? t("Timers fire automatically while time runs. Letting time run doesn't cost a move.")
+    : t("Timers fire only on your command. Messages arrive only when you let time run, which doesn't cost a move.");

@@ -45,11 +45,11 @@ export function describeTally(circles) {
 const describeHolders = (index, holders) =>
   holders.length > 0
     ? t("Entry {index} is known to be on {holders}.", { index: count(index), holders: list(holders) })
-    : t("No voter has confirmed entry {index} yet.", { index: count(index) });
+    : t("No voter is known to have entry {index} yet.", { index: count(index) });
 
 /** @param {number} missing */
 const describeMissingCopies = (missing) =>
-  missing === 1 ? t("One more copy commits it.") : t("{missing} more copies commit it.", { missing });
+  missing === 1 ? t("One more copy will commit it.") : t("{missing} more copies will commit it.", { missing });
 
 /**
  * Explain what a leader needs for its next commit.
@@ -62,7 +62,7 @@ export function describeNextCommit(state, id) {
   const { term, log } = state.servers[id];
   const sentences = first.blocked
     ? [
-      t("Entry {index} is from term {term}, so counting its copies cannot commit it.", {
+      t("Entry {index} is from term {term}, so counting its copies can't commit it.", {
         index: count(first.index),
         term: first.term,
       }),
@@ -73,7 +73,7 @@ export function describeNextCommit(state, id) {
       ...sentences,
       log.entries.at(-1)?.term === term
         ? t("With the changed rule, no later entry can commit either.")
-        : t("The log has no entry of term {term} yet.", { term }),
+        : t("The log has no entry from term {term} yet.", { term }),
     ].join(" ");
   }
   const { index, circles } = committable;
@@ -83,7 +83,7 @@ export function describeNextCommit(state, id) {
   if (missing > 0 || missingNew > 0) {
     sentences.push(
       circles.length > 1
-        ? t("It needs a majority of both groups of voters: {tally}.", { tally: describeTally(circles) })
+        ? t("It needs a majority in each group of voters: {tally}.", { tally: describeTally(circles) })
         : describeMissingCopies(missing),
     );
   }

@@ -14,22 +14,22 @@ export function describeTrouble({ kind, servers, leader, term, reason }) {
     case "will_disrupt":
     case "disrupts":
       return servers.length > 1
-        ? t("{ids} were removed but do not know it.", { ids: list(servers) })
-        : t("{id} was removed but does not know it.", { id });
+        ? t("{ids} were removed but don't know it.", { ids: list(servers) })
+        : t("{id} was removed but doesn't know it.", { id });
     case "no_majority":
-      return t("{id} keeps asking for votes, but no majority can answer it.", { id });
+      return t("{id} keeps asking for votes but can't get answers from a majority.", { id });
     case "cannot_hear":
-      return t("{id} keeps asking for votes, because it cannot hear {leader}.", { id, leader });
+      return t("{id} keeps asking for votes because it can't hear from {leader}.", { id, leader });
     case "late_heartbeats":
-      return t("Leaders keep changing, because timers run out before a heartbeat arrives.");
+      return t("Leaders keep changing because timers expire before a heartbeat arrives.");
     case "split_vote":
       return t("Term {term} had {n} candidates, and none got a majority.", { term, n: servers.length });
     case "refused": {
       const { key, values } = /** @type {Said} */ (reason);
-      return t("{id} was refused before: {reason}", { id, reason: say(key, values) });
+      return t("{id} was refused earlier: {reason}", { id, reason: say(key, values) });
     }
     case "late_votes":
-      return t("{id} asks again, because too few votes arrived in time.", { id });
+      return t("{id} asks again because too few votes arrived in time.", { id });
     case "log_repair":
       return t("{id} refuses until {leader} finds where their logs agree.", { id, leader });
   }
@@ -42,7 +42,7 @@ export function describeTrouble({ kind, servers, leader, term, reason }) {
 export function describeDisruption({ kind, servers }) {
   const isOne = servers.length === 1;
   if (kind === "disrupts") {
-    return isOne ? t("Its elections depose each leader.") : t("Their elections depose each leader.");
+    return isOne ? t("Its elections keep deposing the leader.") : t("Their elections keep deposing the leader.");
   }
   if (kind !== "will_disrupt") return null;
   return isOne

@@ -5,6 +5,7 @@ import { button, iconButton, linkButton } from "../page/buttons.js";
 import { showDialog } from "../page/dialog.js";
 import { html, icon, render } from "../page/html.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
+import { enumeration } from "../words/punctuation.js";
 import { t, tc } from "../words/translate.js";
 import { figureFragment, snippetOf } from "./figure.js";
 
@@ -60,7 +61,7 @@ function drawSites() {
   if (staticSite()) return html`<p class="muted">${t("Any site may show it.")}</p>`;
   const sites = document.body.dataset.embedOrigins?.split(" ").filter(Boolean) ?? [];
   if (sites.length > 0) {
-    return html`<p class="muted">${t("These sites may show it: {sites}", { sites: sites.join(", ") })}</p>`;
+    return html`<p class="muted">${t("These sites may show it: {sites}", { sites: enumeration(sites) })}</p>`;
   }
   const warning = t(
     "No site may show the figure yet, so browsers will refuse to load it. Ask the server's operator to list yours, for example:",
@@ -86,7 +87,7 @@ export async function showEmbedDialog(lab, script) {
   );
   if (!document.querySelector("link[href$='/embed_dialog.css']")) await fetchSheet("embed_dialog");
   const introduction = t(
-    "Paste this HTML into a course page or slides. Each reader gets their own cluster. The figure has only the run, and nothing about you or a class.",
+    "Paste this HTML into a course page or slides. Each reader gets their own cluster. The figure contains only the run, with nothing about you or a class.",
   );
   const selectAll = (/** @type {{target: HTMLTextAreaElement}} */ { target }) => target.select();
   let chosen = 0;
@@ -120,7 +121,7 @@ export async function showEmbedDialog(lab, script) {
   function content(status = "") {
     const { from, to } = choices[chosen].figure;
     const note = to > from
-      ? t("It replays {count:event|events}, and then the reader can go on.", { count: to - from })
+      ? t("It replays {count:event|events}, and then the reader can continue.", { count: to - from })
       : t("It starts here, with nothing to replay. To include more, play it before you embed it.");
     return html`
       <header>

@@ -56,13 +56,13 @@ export async function confirmJump(lab, target, open) {
   const [first] = skipped;
   const points = skipped.reduce((sum, each) => sum + (each.points ?? 0), 0);
   const cost = points > 0
-    ? t("Skipping costs {points} of the homework’s {total} points.", {
+    ? t("Skipping costs {points} of the homework's {total} points.", {
       points: shownPoints(points),
       total: shownPoints(lab.uiState.inAssignment?.total ?? 0),
     })
     : lab.uiState.inAssignment
-    ? t("If the lecture is graded, skipping costs their points.")
-    : t("If you hand in your work, skipping costs their points.");
+    ? t("If the lecture is graded, you lose the points for what you skip.")
+    : t("If you hand in your work, you lose the points for what you skip.");
   // A lecture or homework has loaded the dialog's style sheet already.
   if (!lab.uiState.inAssignment) await (sheet ??= fetchSheet("lecture_move"));
   const choose = (/** @type {string|null} */ step) => () => {
@@ -74,7 +74,7 @@ export async function confirmJump(lab, target, open) {
   const content = html`
     <h2>${t("Skip {n:question|questions}?", { n: skipped.length })}</h2>
     <ul>${skipped.map(({ at, title }) => html`<li>${t("Step {number}: {title}", { number: at + 1, title })}</li>`)}</ul>
-    <p>${t("Later steps show what happens, and an answer counts only before that.")}${" "}<b>${cost}</b></p>
+    <p>${t("Later steps reveal what happens, so an answer counts only if you give it first.")}${" "}<b>${cost}</b></p>
     <div class="ways">
       ${button(t("Skip anyway"), choose(target))}
       ${button(t("Answer step {step} first", { step: first.at + 1 }), answer, { look: "primary", autofocus: true })}

@@ -14,6 +14,7 @@ import { ask, PAUSED, REFUSAL, WAIT } from "./lab.js";
 import { setPhrases, translate } from "../raft/phrases.js";
 import { citation } from "../raft/citations.js";
 import { isInventing } from "../state/view_model.js";
+import { enumeration } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 
 /** @import { Search } from "../generated/frames.js" */
@@ -206,7 +207,7 @@ function handleActionTimeout(lab) {
   // The run has changed, so allow the step to be restarted.
   lab.uiState.actedAt = 0;
   lab.notify({
-    says: t("The simulation has paused because the expected event did not happen. You can restart this step."),
+    says: t("The simulation has paused because the expected event didn't happen. You can restart this step."),
     about: WAIT,
     stays: true,
   });
@@ -286,7 +287,7 @@ function searched(lab, frame) {
 /** @param {string|string[]|null} legal */
 function legalWords(legal) {
   if (!legal || legal.length === 0) return "";
-  return t("Expected {what}.", { what: Array.isArray(legal) ? legal.join(", ") : legal });
+  return t("Expected {what}.", { what: Array.isArray(legal) ? enumeration(legal) : legal });
 }
 
 /**

@@ -70,7 +70,7 @@ export async function openRoom(wanted) {
     headers: { "content-type": "application/json" },
     body: JSON.stringify(wanted),
   }).catch(() => {
-    throw new NoRoom(t("The server cannot be reached."));
+    throw new NoRoom(t("The server can't be reached."));
   });
   const body = await answer.json().catch(() => ({}));
   if (!answer.ok) {

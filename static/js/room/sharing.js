@@ -17,7 +17,7 @@ import { count } from "../words/numbers.js";
 async function scriptOf(lab) {
   const answer = await fetch(lab.source.file("script", lab.playhead.branch).href).catch(() => null);
   if (answer?.ok) return await answer.text();
-  lab.notify({ says: t("You are offline. This needs a connection.") });
+  lab.notify({ says: t("You're offline. This needs a connection.") });
   return null;
 }
 
@@ -78,7 +78,7 @@ export async function openLog(file, failed) {
   }).catch(() => null);
   const body = await answer?.json().catch(() => null);
   if (answer?.ok && body) location.assign(at(body.page));
-  else failed(body?.says ?? t("You are offline. This needs a connection."));
+  else failed(body?.says ?? t("You're offline. This needs a connection."));
 }
 
 /**
@@ -102,7 +102,7 @@ export async function open(wanted, failed) {
  */
 export async function openChallenge(lab, variant) {
   const script = (await fetchDemonstration(variant).catch(() => null))?.challenge.set_up;
-  if (!script) return lab.notify({ says: t("You are offline. This needs a connection.") });
+  if (!script) return lab.notify({ says: t("You're offline. This needs a connection.") });
   if (!lab.uiState.challenge) saveInTab("before challenge", location.href);
   saveInTab("opens challenge", true);
   await open({ script }, (says) => lab.notify({ says }));

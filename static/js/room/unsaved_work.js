@@ -45,6 +45,6 @@ export function markAsSaved(lesson, omitted) {
 /** Return a warning if the browser has refused to store some work, or else null. */
 export function describeStorageTrouble() {
   const trouble = storageTrouble(WORK_KEY);
-  if (trouble === "full") return t("This browser’s storage is full. Save your work before you leave this page.");
-  return trouble && t("This browser doesn’t let the lab store your work. Save it before you leave this page.");
+  if (trouble === "full") return t("This browser's storage is full. Save your work before you leave this page.");
+  return trouble && t("This browser doesn't let the lab store your work. Save it before you leave this page.");
 }

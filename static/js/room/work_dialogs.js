@@ -39,7 +39,7 @@ export function downloadWork(lab, { title, scenarios, page }, name) {
     shownPoints(scenarios.reduce((sum, each) => sum + each[field], 0));
   const values = { file, n: scenarios.length, points: total("points"), possible: total("possible") };
   lab.notify({
-    says: t("“{file}” is saved. It has {n:scenario|scenarios}, with {points} of {possible} points.", values),
+    says: t("“{file}” is saved. It contains {n:scenario|scenarios}, with {points} of {possible} points.", values),
   });
 }
 
@@ -58,7 +58,7 @@ const heading = (title, close) =>
  */
 function scenarioRow({ points, possible, is_signed }, title, controls) {
   const values = { points: shownPoints(points), possible: shownPoints(possible) };
-  const warning = t("This server has not signed all of this work, so your instructor may not count it.");
+  const warning = t("This server hasn't signed all of this work, so your instructor may not count it.");
   return html`
     <li>
       ${title}
@@ -79,7 +79,7 @@ function problemLine(lesson, { id, has_problem }) {
   const values = { right: attempts.filter(({ correct }) => correct).length, count: attempts.length };
   const says = attempts.length > 0
     ? t("Problems: {right} of {count} right", values)
-    : t("You haven’t answered this scenario’s problem yet. It may be graded too.");
+    : t("You haven't answered this scenario's problem yet. It may be graded too.");
   return has_problem && html`<p class="muted">${says}</p>`;
 }
 
@@ -152,7 +152,9 @@ export async function showSaveDialog(lesson, page, current) {
     return html`
       <form @submit="${save}">
         ${heading(t("Save my work"), () => dialog.close())}
-        <p>${t("The file has everything that you have earned in this browser, whichever step is on the screen.")}</p>
+        <p>${t(
+          "The file contains everything you've earned in this browser, whichever step is on screen.",
+        )}</p>
         <p class="muted" role="status" ?hidden="${!status}">${status}</p>
         ${work && html`<ul aria-label="${t("Scenarios in the file")}">${work.scenarios.map(choice)}</ul>`}
         ${lost > 0 &&
@@ -168,9 +170,9 @@ export async function showSaveDialog(lesson, page, current) {
             .value="${name}" @input="${rename}">
         </label>
         <p class="muted file-name" ?hidden="${!file || !name.trim()}">${file &&
-          t("Hand in “{file}” as it is.", { file })}</p>
+          t("Hand in “{file}” as is.", { file })}</p>
         <p class="muted">${t(
-          "Only this browser keeps your work, and Safari deletes it after a week without a visit.",
+          "Your work is stored only in this browser, and Safari deletes it after a week without a visit.",
         )}</p>
         <p class="muted">${t(
           "If your instructor gave you an address, work there. Work from elsewhere may not count.",

@@ -24,7 +24,7 @@ export async function showWorkOffers() {
     const state = stateOfWork(lesson);
     const says = state === "saved"
       ? t("Your work on “{title}” is saved in a file.", { title })
-      : t("You have work on “{title}” that isn’t saved in a file yet.", { title });
+      : t("You have work on “{title}” that isn't saved in a file yet.", { title });
     const trouble = describeStorageTrouble();
     const content = html`
       <div class="${classes("work-offer", state)}">

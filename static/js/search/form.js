@@ -19,11 +19,11 @@ export function connectSearchForm(page) {
     try {
       loading ??= import("./results.js").then((module) => module.loadSearch());
       const { count, parts } = await (await loading)(query);
-      const none = t("Nothing was found for “{query}”. Try other words, or choose from the contents.", { query });
+      const none = t("No results for “{query}”. Try other words, or choose from the contents.", { query });
       return { count, parts, says: count ? t("{count:result|results} for “{query}”", { count, query }) : none };
     } catch {
       loading = null;
-      return { count: 0, parts: [], says: t("The search could not be loaded. Search again to retry.") };
+      return { count: 0, parts: [], says: t("The search couldn't be loaded. Search again to retry.") };
     }
   }
 

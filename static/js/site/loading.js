@@ -12,9 +12,9 @@ const START_S = 5;
 /** @param {Python} python */
 function describe({ status, waitingSince_ms }) {
   if (status.type === "failed") {
-    return t("The simulator could not be started. Check your connection, and reload the page.");
+    return t("The simulator couldn't be started. Check your connection and reload the page.");
   }
-  if (status.type === "unsaved") return t("This browser does not let the lab save, so a reload may lose your run.");
+  if (status.type === "unsaved") return t("This browser doesn't let the lab save data, so a reload may lose your run.");
   if (waitingSince_ms !== null) return t("Waiting for the simulator…");
   // At 0, a worker has not answered yet. It may be busy starting for another page.
   const isDownloading = status.type === "loading" && status.percent > 0 && status.percent < DOWNLOADED;

@@ -65,7 +65,7 @@ export class Build {
       return;
     }
     document.documentElement.toggleAttribute("data-offline", true);
-    document.querySelector(".foot span")?.after(mount(html`<p>${t("This site now works without a network.")}</p>`));
+    document.querySelector(".foot span")?.after(mount(html`<p>${t("This site now works offline.")}</p>`));
     // Firefox would ask the user, who has not saved anything yet.
     if (!navigator.userAgent.includes("Firefox")) keepStorage();
   }

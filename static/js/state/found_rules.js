@@ -1,6 +1,7 @@
 // The repairs that the learner has found, which fill a lesson's sheet of rules. They are kept in the browser, also in a class or homework.
 
 import { loadPreference, save } from "../page/shell.js";
+import { enumeration } from "../words/punctuation.js";
 
 /**
  * @import { SheetLine } from "../views/rule_sheet.js"
@@ -57,5 +58,5 @@ export function foundRule(lesson, round) {
  */
 export function sheetLine({ scenario: id, asks, sources, rules }, option) {
   if (option === undefined) return { id, says: asks, state: "open" };
-  return { id, ...rules[option], source: sources.join(", "), state: "holds" };
+  return { id, ...rules[option], source: enumeration(sources), state: "holds" };
 }

@@ -29,7 +29,7 @@ function ended(ending) {
     return {
       mark: "none",
       title: t("The room is closed"),
-      text: ending?.says ?? t("What has loaded is still here."),
+      text: ending?.says ?? t("Everything already loaded is still here."),
     };
   }
   const action = {
@@ -39,8 +39,8 @@ function ended(ending) {
   };
   return {
     mark: "fault",
-    title: t("Orbital Raft failed, not Raft."),
-    text: t("What has loaded is still here."),
+    title: t("This is a failure in Orbital Raft, not in Raft."),
+    text: t("Everything already loaded is still here."),
     action,
   };
 }
@@ -51,9 +51,9 @@ function readOnlyReason({ reason, engine, kept_engine, position }) {
     case "disk_full":
       return t("The disk is full. Nothing is lost. Continue once there is space.");
     case "journal":
-      return t("The server cannot save. Nothing is lost. Continue once it can.");
+      return t("The server can't save. Nothing is lost. Continue once it can.");
     case "other_engine":
-      return t("Made by engine {kept_engine}; {engine} differs from event {position} on.", {
+      return t("Recorded with engine {kept_engine}; {engine} differs from event {position} on.", {
         kept_engine,
         engine,
         position,
@@ -142,7 +142,7 @@ class Banner {
         ? t("Reconnecting")
         : t("No connection to the lab");
       const text = vm.state
-        ? t("What has loaded is still here. Retrying in {s} s.", { s: wait })
+        ? t("Everything already loaded is still here. Retrying in {s} s.", { s: wait })
         : t("Retrying in {s} s.", { s: wait });
       return { mark: "spin", title, text, action };
     }
@@ -164,7 +164,7 @@ class Banner {
       return {
         mark: "fault",
         title: t("The replay differs"),
-        text: t("At event {position}: {says}. The run is shown up to there.", {
+        text: t("At event {position}: {says}. The run is shown up to that point.", {
           position: count(vm.replay.position ?? 0),
           says: vm.replay.says,
         }),
@@ -172,7 +172,7 @@ class Banner {
     }
     if (vm.behind === 0) return null;
     const action = { says: t("Latest"), icon: "live", does: () => this.send({ type: "live" }) };
-    const text = t("You are looking at {seconds} s.", { seconds: seconds(vm.time_us) });
+    const text = t("You're looking at {seconds} s.", { seconds: seconds(vm.time_us) });
     return {
       mark: "none",
       title: t("{n:new event|new events}", { n: vm.behind }),

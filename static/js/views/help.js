@@ -21,9 +21,9 @@ const STAGE_KEYS = {
   title: t("Keys on the stage"),
   keys: [
     ["1 … 9", t("select a server")],
-    ["← →", t("on a server: the next on the ring")],
+    ["← →", t("on a server: go to the next one on the ring")],
     ["↓ ↑", t("on a server: its links, then its messages, and back")],
-    ["Enter", t("actions of the selection"), "acts"],
+    ["Enter", t("actions for the selection"), "acts"],
     ["Esc V", t("close, clear the selection")],
     ["⇧H", t("heal everything"), "acts"],
   ],
@@ -48,10 +48,10 @@ const KEYS = /** @type {KeyGroup[]} */ ([
       ["⇧C", t("crash and lose disk"), "acts"],
       ["W L ⇧L", t("write here, read here, read locally"), "acts"],
       ["P", t("pause or resume"), "acts"],
-      ["E", t("let its election timer run out"), "acts"],
+      ["E", t("let its election timer expire"), "acts"],
       ["⇧E", t("send a heartbeat"), "acts"],
       ["I", t("cut it off, or reconnect it"), "acts"],
-      ["S T", t("take a snapshot, hand it the leadership"), "acts"],
+      ["S T", t("take a snapshot, transfer leadership to it"), "acts"],
       ["V ⇧V", t("promote it, remove it"), "acts"],
       ["⇧J", t("force it to be a cluster of one"), "acts"],
       ["K D", t("change its clock, slow its disk"), "acts"],
@@ -72,7 +72,7 @@ const KEYS = /** @type {KeyGroup[]} */ ([
     title: t("Panels"),
     keys: [
       ["Alt+1 … 4", t("State, Why, Safety, Metrics")],
-      ["Y", t("Why, for what is selected")],
+      ["Y", t("Why, for the selection")],
       ["Q", t("do what the lesson says next"), "acts"],
       ["N", t("new client request"), "acts"],
       ["Z", t("ring or space-time")],
@@ -84,17 +84,17 @@ const KEYS = /** @type {KeyGroup[]} */ ([
       ["Ctrl+Z", t("undo the last action"), "acts"],
       ["Ctrl+K", t("type a line of script"), "acts"],
       ["⇧P", t("projector mode; Esc leaves it")],
-      [".", t("in projector mode, hold: ring at the pointer")],
+      [".", t("hold in projector mode: a ring around the pointer")],
       ["?", t("this list")],
     ],
   },
 ]);
 
 const GESTURES = [
-  [t("Click a server"), t("crash it, write or read there, cut it off, or choose More")],
-  [t("Drag a server"), t("away to cut it off, or up to other servers to join them")],
-  [t("Click a link"), t("cut it, then one way if you like, or heal it")],
-  [t("Click a message"), t("open it, and drop, delay or duplicate it")],
+  [t("Click a server"), t("crash it, write to it, read from it, cut it off, or choose More")],
+  [t("Drag a server"), t("away to cut it off, or next to other servers to join them")],
+  [t("Click a link"), t("cut it (one way if you like) or heal it")],
+  [t("Click a message"), t("open it, then drop, delay or duplicate it")],
   [t("Right-click, long press"), t("all actions on a server or link")],
   [t("Ctrl and wheel, pinch"), t("zoom")],
 ];
@@ -180,8 +180,8 @@ export function createHelp(root, send, acts) {
     /** @type {HTMLDialogElement} */ (mount(html`<dialog class="help" aria-labelledby="help-title"></dialog>`));
   dialog.addEventListener("click", ({ target }) => target === dialog && dialog.close());
   const tip = acts
-    ? t("Every action is a line of Raft script, which its menu shows. Ctrl+Z undoes it.")
-    : t("Click selects. Double-click plays to the item's next event.");
+    ? t("Every action is a line of Raft script, shown in its menu. Ctrl+Z undoes it.")
+    : t("Click to select an item. Double-click to play to its next event.");
   const content = () =>
     html`
       <header>

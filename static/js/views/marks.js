@@ -40,8 +40,8 @@ const MARKS = [
   [".client-wire > :not(.wire)", network.wire],
   [".region:not(.main) .region-edge", network.region],
   [".mx-row > .front", logs.frontier],
-  [".mk.match", t("matchIndex: the leader knows that the logs agree up to here")],
-  [".mk.next", t("nextIndex: the leader will send the entries from here on")],
+  [".mk.match", t("matchIndex: the leader knows the logs match up to here")],
+  [".mk.next", t("nextIndex: the leader will send entries starting here")],
   [".mx-removed > .cell", t("an entry that this log has lost")],
   [".cell.doomed", logs.doomed],
   [".cell.overwritten", logs.overwritten],
@@ -56,7 +56,7 @@ const MARKS = [
   [".mx-band", logs.band],
   [".vflag", t("a safety property was broken here")],
   [".lane.lf .tr > *", t("a fault: a crash, a cut link or a slow disk")],
-  [".lane.ll .band", t("a leader and its term. Two bars at once are two servers that believe they lead.")],
+  [".lane.ll .band", t("a leader and its term. Overlapping bars mean two servers each think they're the leader.")],
 ];
 
 /** The time for which the pointer must rest, and that for which a tapped mark is explained. */

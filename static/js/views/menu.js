@@ -10,6 +10,7 @@ import { moveMenu } from "../input/move_menus.js";
 import { windowIs } from "../page/window.js";
 import { joinOneSide } from "../raft/partitions.js";
 import { isFreePlay } from "../state/view_model.js";
+import { clauses } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 import { classes, html, icon, keyed, live, render } from "../page/html.js";
 import { place } from "../page/placement.js";
@@ -191,7 +192,7 @@ class ActionMenu {
     const { prompt } = Object.assign(card, changes);
     const form = prompt && ("boxes" in prompt ? this.#checklist(prompt, card) : this.#prompt(prompt, card));
     render(keyed(card, form ?? this.#actions(menu, card, vm)), popup.node);
-    popup.setLabel(prompt?.title ?? [menu.title, menu.name, menu.note].filter(Boolean).join(", "));
+    popup.setLabel(prompt?.title ?? clauses([menu.title, menu.name, menu.note]));
     const isLong = !prompt && (card.isFull || !menu.quick) && popup.items.length > MAX_CARD_ITEMS;
     popup.node.classList.toggle("long", isLong);
     popup.node.classList.toggle("sheet", isLong && windowIs("narrow"));

@@ -18,7 +18,7 @@ export function showNoRoom(root, says, address, instead = t("Open a new one")) {
   const [why, ...mistakes] = says.split("\n");
   const content = html`
     <div class="empty noroom">
-      <b>${t("This lab could not be opened")}</b>
+      <b>${t("This lab couldn't be opened")}</b>
       <span>${why}</span>
       ${mistakes.length > 0 && html`<ul class="mistakes mono">${mistakes.map((one) => html`<li>${one}</li>`)}</ul>`}
       <div class="ways">

@@ -20,6 +20,12 @@ export const list = (names) =>
  */
 export const clauses = (parts) => parts.filter(Boolean).join(tc("clauses", ", "));
 
+/**
+ * Join items that may contain commas themselves.
+ * @param {string[]} items
+ */
+export const withSemicolons = (items) => items.join(tc("semicolons", "; "));
+
 /** @param {string} sentence */
 export const withoutFullStop = (sentence) => sentence.replace(/[.。]$/, "");
 

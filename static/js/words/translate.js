@@ -6,7 +6,11 @@ import { count, counting } from "./numbers.js";
 /** @typedef {{language: string, messages: Record<string, string>}} Catalog */
 /** @typedef {Record<string, unknown>} Values */
 
-const FIELD = /\{(\w+)(?::([^{}]*))?\}/g;
+// Chinese has a space next to a Latin word or a number, but none between its own words. So a field includes the spaces
+// that separate it from Chinese text, and its value decides whether they stay.
+const FIELD = /((?<=\p{sc=Han}) )?\{(\w+)(?::([^{}]*))?\}( (?=\p{sc=Han}))?/gu;
+const STARTS_IN_CHINESE = /^[\p{sc=Han}“（]/u;
+const ENDS_IN_CHINESE = /[\p{sc=Han}”）]$/u;
 const CONTEXT_SEPARATOR = "\x04";
 
 const catalog = /** @type {{orbitalRaftCatalog?: Catalog}} */ (globalThis).orbitalRaftCatalog ??
@@ -55,7 +59,7 @@ function format(key, english, values) {
  * @param {(name: string) => string} show formats any other field
  */
 export const fill = (template, values, counted, show) =>
-  template.replaceAll(
-    FIELD,
-    (_, name, forms) => forms === undefined ? show(name) : counted(Number(values[name]), ...forms.split("|")),
-  );
+  template.replaceAll(FIELD, (_, before = "", name, forms, after = "") => {
+    const value = forms === undefined ? show(name) : counted(Number(values[name]), ...forms.split("|"));
+    return (STARTS_IN_CHINESE.test(value) ? "" : before) + value + (ENDS_IN_CHINESE.test(value) ? "" : after);
+  });

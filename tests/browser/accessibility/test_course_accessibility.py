@@ -74,7 +74,7 @@ def tour(page: Page, term: Term) -> Iterator[str]:
 
     staff.open("Assignments")
     page.get_by_role("link", name="Edit: Homework").click()
-    page.get_by_label("Value of a trace that this server did not sign").fill("50")
+    page.get_by_label("Credit for a trace that this server didn't sign").fill("50")
     yield "editing homework"
     staff.press("Save")
     staff.press("Progress: Homework")

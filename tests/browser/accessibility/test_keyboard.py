@@ -17,7 +17,7 @@ LANDMARK: Final = """() => {
   return place?.getAttribute("aria-label") ?? place?.tagName.toLowerCase() ?? "";
 }"""
 DESCRIBED: Final = (
-    "Term 1. S2 leads, commit 2. S5 is down. S4 is paused. ",
+    "Term 1. S2 is the leader, commit 2. S5 is down. S4 is paused. ",
     "messages are in flight.",
 )
 ORDER: Final = ["header", "Cluster", "Logs", "What happened", "Inspector", "Timeline"]
@@ -174,10 +174,10 @@ def test_the_cluster_description_is_shown_and_announced(visitor: Visitor) -> Non
 def test_refusals_are_announced(visitor: Visitor) -> None:
     visitor.enter(TROUBLE)
     visitor.press("t")
-    expect(visitor.lab.notices.get_by_text("S2 already leads.")).to_be_visible()
-    expect(polite(visitor)).to_have_text("S2 already leads.")
+    expect(visitor.lab.notices.get_by_text("S2 is already the leader.")).to_be_visible()
+    expect(polite(visitor)).to_have_text("S2 is already the leader.")
     visitor.press("t")
-    expect(polite(visitor)).to_have_text(re.compile("^S2 already leads\\.\u00a0$"), use_inner_text=False)
+    expect(polite(visitor)).to_have_text(re.compile("^S2 is already the leader\\.\u00a0$"), use_inner_text=False)
 
 
 def test_each_step_is_announced(visitor: Visitor) -> None:
@@ -185,14 +185,14 @@ def test_each_step_is_announced(visitor: Visitor) -> None:
     visitor.press("Home")
     visitor.lab.expect_past()
     visitor.press("ArrowRight")
-    expect(polite(visitor)).to_have_text("S2's election timer ran out. S2 asks for votes in term 1.")
+    expect(polite(visitor)).to_have_text("S2's election timer expired. S2 asks for votes in term 1.")
 
 
 def test_a_value_is_typed_into_a_menu_without_a_mouse(visitor: Visitor) -> None:
     visitor.enter(TROUBLE)
     visitor.press("1")
     visitor.press("k")
-    dialog = visitor.page.get_by_role("dialog", name="Clock of S1")
+    dialog = visitor.page.get_by_role("dialog", name="S1's clock")
     expect(dialog.get_by_role("menuitem", name="×0.5")).to_be_focused()
     visitor.press("Shift+Tab")
     field = dialog.get_by_role("textbox", name="Another value")
@@ -257,4 +257,4 @@ def test_a_closed_menu_releases_the_keyboard(visitor: Visitor) -> None:
     escaped = "document.activeElement.dispatchEvent(new KeyboardEvent('keydown', {key: 'Escape', bubbles: true}))"
     assert visitor.page.evaluate(f"() => {{ {escaped}; return document.activeElement === document.body }}")
     visitor.press("k")
-    expect(visitor.page.get_by_role("dialog", name="Clock of S2")).to_be_visible()
+    expect(visitor.page.get_by_role("dialog", name="S2's clock")).to_be_visible()

@@ -53,13 +53,13 @@ def test_a_lesson_can_be_played_in_chinese(new_context: NewContext, server: Serv
     expect(lesson.get_by_text("你的回答已锁定")).to_be_visible()
     page.keyboard.press("4")
     page.keyboard.press("e")
-    expect(page.get_by_role("main").get_by_role("button", name=re.compile("^S4, 候选人"))).to_be_visible()
+    expect(page.get_by_role("main").get_by_role("button", name=re.compile("^S4，候选人"))).to_be_visible()  # noqa: RUF001
     page.keyboard.press("Space")
     expect(lesson.get_by_text("结果不是这样")).to_be_visible()
     expect(lesson.get_by_text("超时就足以发起选举")).to_be_visible()
     expect(lesson.locator(".reveal")).to_contain_text("S4 成为候选人")
-    server_four = page.get_by_role("main").get_by_role("button", name=re.compile("^S4, "))
-    expect(server_four).to_have_accessible_name(re.compile("候选人, 任期 1, 投给 S4"))
+    server_four = page.get_by_role("main").get_by_role("button", name=re.compile("^S4，"))  # noqa: RUF001
+    expect(server_four).to_have_accessible_name(re.compile("候选人，任期 1，投给 S4"))  # noqa: RUF001
     lesson.get_by_role("button", name="下一步").click()
     expect(lesson.get_by_text("S4 目前只有自己的一票")).to_be_visible()
 
@@ -89,8 +89,8 @@ def test_a_lesson_can_be_reopened_in_a_newly_picked_language(page: Page, server:
     notices.get_by_role("button", name="改用我的语言打开").click()
     lesson = page.get_by_role("region", name="课程")
     expect(lesson.get_by_text("S4 目前只有自己的一票")).to_be_visible()
-    server_four = page.get_by_role("main").get_by_role("button", name=re.compile("^S4, "))
-    expect(server_four).to_have_accessible_name(re.compile("候选人, 任期 1"))
+    server_four = page.get_by_role("main").get_by_role("button", name=re.compile("^S4，"))  # noqa: RUF001
+    expect(server_four).to_have_accessible_name(re.compile("候选人，任期 1"))  # noqa: RUF001
 
 
 def test_untranslated_text_falls_back_to_english(new_context: NewContext, kinds: Server) -> None:

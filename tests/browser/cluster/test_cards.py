@@ -60,7 +60,7 @@ def test_no_card_covers_a_server(new_context, server, count, width, height):
     lab.client.get_by_role("button", name="Other requests").click()
     assert_clear(lab.client.get_by_role("dialog"))
     lab.client.get_by_role("button", name="Send").click()
-    assert_clear(lab.notices.get_by_role("listitem").filter(has_text="c1 waits"))
+    assert_clear(lab.notices.get_by_role("listitem").filter(has_text="c1 is waiting"))
     assert_clear(lab.client.locator(".ccard"))
 
 

@@ -21,11 +21,11 @@ def view_as(lab, name):
 @pytest.mark.parametrize(
     ("faults", "says"),
     [
-        ("", "Writes can commit: S1 reaches 5 of 5, and needs 3."),
-        ("crash S1; run 100ms", "Writes wait for an election: 4 of 5 can vote, and a leader needs 3."),
+        ("", "Writes can commit: S1 reaches 5 of 5 and needs 3."),
+        ("crash S1; run 100ms", "Writes are waiting for an election: 4 of 5 can vote, and a leader needs 3."),
         ("crash S1; crash S2; crash S3; run 9s", "Only 2 of 5 are up, and a majority is 3. No leader can be elected."),
-        ("cut S2>S1; cut S3>S1; cut S4>S1; cut S5>S1", "S1 leads, but it hears only 1 of 5, and needs 3."),
-        ("set loss=30%", "S1 leads. It reaches 5 of 5, and needs 3."),
+        ("cut S2>S1; cut S3>S1; cut S4>S1; cut S5>S1", "S1 is leader but hears from only 1 of 5 and needs 3."),
+        ("set loss=30%", "S1 is the leader. It reaches 5 of 5 and needs 3."),
     ],
 )
 def test_second_line_says_whether_writes_can_commit(page, server, faults, says):
@@ -38,7 +38,7 @@ def test_each_server_shows_its_value_and_a_stale_leader_keeps_the_old_one(page, 
     lab = Lab(page).enter(server.url, script)
     expect(lab.stage.locator(".value")).to_have_text(["x = 1", *["x = 2"] * 4])
     expect(lab.situation).to_have_text(
-        "Writes can commit: S2 reaches 4 of 5, and needs 3. S1 still believes that it leads."
+        "Writes can commit: S2 reaches 4 of 5 and needs 3. S1 still thinks it's the leader."
     )
 
 
@@ -83,7 +83,7 @@ def test_servers_that_disagree_about_the_membership_get_a_column_each(page, serv
     expect(lab.stage.locator('[data-region="S3,S4,S5"]')).to_have_text("Majority for S33 of its 5 voters")
     expect(lab.logs.locator(".voter-title")).to_have_text(["Initial", "−S5 index 3"])
     expect(lab.logs.locator(".voter-count")).to_have_text(["3 of 5, enough", "2 of 4, 1 short"])
-    expect(page.locator(".voters-notes")).to_contain_text("S1 cannot reach S3 and S4.")
+    expect(page.locator(".voters-notes")).to_contain_text("S1 can't reach S3 and S4.")
     expect(lab.stage.get_by_text("not a member")).to_have_count(0)
 
 
@@ -92,7 +92,7 @@ def test_a_leader_whose_messages_arrive_is_not_said_to_reach_nobody(page, server
     timeout S1; settle; partition S1 S2 | S3 S4 S5; remove S5; settle; timeout S3; settle
     heal; cut S3>S1; cut S4>S1"""
     Lab(page).enter(server.url, script)
-    expect(page.locator(".voters-notes")).to_contain_text("S1 gets no replies from S3 and S4.")
+    expect(page.locator(".voters-notes")).to_contain_text("S1 isn't getting replies from S3 and S4.")
 
 
 def test_a_removed_server_has_a_column_with_the_voters_that_it_believes_in(page, server):
@@ -165,15 +165,15 @@ def test_suggestion_fits_the_cluster_as_it_is(page, server):
     expect(lab.suggestion).to_contain_text("Try: ask why there is no progress.")
     page.goto("about:blank")
     lab.enter(server.url, "cluster S1 timing=classroom\ntimeout S1\nclient c1 put x 1\nrun 6s\n")
-    expect(lab.suggestion).to_contain_text("Try: add servers, until there are three.")
+    expect(lab.suggestion).to_contain_text("Try: add servers until there are three.")
 
 
 def test_suggestion_to_heal_stays_until_the_log_is_repaired(page, server):
     lab = Lab(page).enter(server.url, WRITTEN + "isolate S1\nclient c1 put x 2\ntimeout S2\nrun 3s\nheal\n")
-    expect(lab.suggestion).to_contain_text("Now press Play, and watch what happens.")
+    expect(lab.suggestion).to_contain_text("Now press Play and watch what happens.")
     lab.faster()
     lab.play.click()
-    expect(lab.suggestion).to_contain_text("Try: click the leader, and crash it.")
+    expect(lab.suggestion).to_contain_text("Try: click the leader and crash it.")
 
 
 def test_lesson_step_opens_a_servers_view(page, chromium, tmp_path):
@@ -201,7 +201,7 @@ isolate S1; run until leaders = 2 within 20s
 
 def test_a_long_violation_is_not_cut_off_on_a_narrow_stage(new_context, server):
     lab = Lab(new_context(390, 844).new_page()).enter(server.url, EARLY_ELECTION)
-    expect(lab.headline).to_contain_text(re.compile("not as in Raft: .* still valid for"))
+    expect(lab.headline).to_contain_text(re.compile("unlike Raft: .* still valid for"))
     lab.settle(lab.stage)
     hidden_px, size_px = lab.headline.evaluate(
         "(text) => [text.scrollHeight - text.clientHeight, parseFloat(getComputedStyle(text).fontSize)]"

@@ -45,7 +45,7 @@ def test_the_band_leaves_out_an_entry_that_will_be_overwritten(page, server):
 
 def test_a_repeated_request_is_marked_and_the_client_names_the_first_index(page, server):
     lab = Lab(page).enter(server.url, RETRIED)
-    expect(lab.cell("S2", "x=1 #1 again", "applied, a repeat of the request at index 2")).to_contain_text("#1 again")
+    expect(lab.cell("S2", "x=1 #1 again", "applied, a retry of the request at index 2")).to_contain_text("#1 again")
     expect(lab.logs.locator("#cell-S2-2")).to_contain_text("#1")
     expect(lab.outcome("x = 1")).to_contain_text("index 2")
     # These windows give cells of three lines, two and one.
@@ -154,5 +154,5 @@ def test_the_entry_of_a_removed_server_is_not_said_to_be_overwritten(page, serve
     timeout S3; settle; remove S1
     {then}"""
     lab = Lab(page).enter(server.url, script)
-    expect(lab.cell("S1", "x=1", "stored, .*another entry was committed there")).to_be_visible()
+    expect(lab.cell("S1", "x=1", "stored, .*a different entry was committed there")).to_be_visible()
     expect(lab.cell("S2", "x=1", "stored, .*will be overwritten")).to_be_visible()

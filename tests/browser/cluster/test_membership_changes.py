@@ -81,5 +81,7 @@ def test_undo_takes_back_a_shutdown_with_its_removal_and_running_servers_get_a_w
 
     open_checklist(stage, ["S4", "S5"])
     stage.card.get_by_role("checkbox", name="Shut down S4 and S5").uncheck()
-    expect(stage.card.get_by_role("status")).to_contain_text(re.compile("deposes each leader.*reconfigure S1 S2 S3$"))
+    expect(stage.card.get_by_role("status")).to_contain_text(
+        re.compile("keeps deposing the leader.*reconfigure S1 S2 S3$")
+    )
     expect(stage.card.get_by_role("status")).to_be_in_viewport(ratio=0.97)

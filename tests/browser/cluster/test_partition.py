@@ -22,7 +22,7 @@ def stage(page: Page, server: Server) -> Stage:
 def test_a_drag_shows_its_effect_first_and_escape_cancels_it(stage: Stage) -> None:
     home = centre(stage.lab.server("S2"))
     stage.hold("S2", (home[0] - 40, home[1]))
-    expect(stage.hint).to_have_text("Drag it further away to cut it off")
+    expect(stage.hint).to_have_text("Drag it farther away to cut it off")
     stage.page.mouse.move(home[0] + 150, home[1])
     expect(stage.hint).to_have_text("Release to cut S2 off")
     expect(stage.side("S2")).to_have_text("No majority1 of 5 voters")

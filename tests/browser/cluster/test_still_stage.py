@@ -132,11 +132,11 @@ def test_dragged_servers_move_no_other_and_stay_through_an_answer_another_run_an
     assert places(lab)[1:] == apart[1:]
     stage.write()
     before = places(lab)
-    lab.client.get_by_role("button", name="waits for S1").click()
+    lab.client.get_by_role("button", name="waiting for S1").click()
     why = lab.inspector.get_by_role("tabpanel", name="Why")
     why.get_by_role("button", name="Why is x = 1 not committed?").click()
     assert places(lab) == before
-    why.get_by_role("button", name="What if I had not?").first.click()
+    why.get_by_role("button", name="What if I hadn't?").first.click()
     expect(page.locator("[data-other-run]")).to_have_count(1)
     page.keyboard.press("Escape")
     expect(stage.side("S1", "S5")).to_be_visible()

@@ -22,7 +22,7 @@ IS_CLEAR_OF_HEADLINE = """(toast) => {
 def test_the_second_line_leads_to_the_cures_for_a_disruptive_removed_server(new_context, server, size, cure):
     page = new_context(*size).new_page()
     lab = Lab(page).enter(server.url, LED + "remove S2; run 1s")
-    expect(lab.situation).to_contain_text("S2 was removed but does not know it.")
+    expect(lab.situation).to_contain_text("S2 was removed but doesn't know it.")
     assert not [fault for fault in illegible_at_rest(page) if "#headline" in fault]
     lab.situation.get_by_role("button", name="Why no progress?").click()
     cures = page.get_by_role("region", name="Diagnosis").get_by_role("listitem")
@@ -62,7 +62,7 @@ def test_the_second_line_opens_a_diagnosis_whose_advice_restores_progress(page, 
     panel.get_by_role("button", name="Show on the cluster").first.click()
     expect(refusals).to_have_count(0)
     panel.get_by_role("button", name="Try that").first.click()
-    expect(lab.situation).to_have_text("Writes can commit: S1 reaches 3 of 5, and needs 3.")
+    expect(lab.situation).to_have_text("Writes can commit: S1 reaches 3 of 5 and needs 3.")
     expect(arrows).to_have_count(0)
     expect(panel).to_have_count(0)
 

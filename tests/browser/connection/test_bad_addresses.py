@@ -21,7 +21,7 @@ from tests.browser.conftest import Server, Watch
 def test_an_unknown_lab_shows_an_error(page: Page, server: Server, watch: Watch, path: str, says: str) -> None:
     page.goto(server.url + path)
     stage = page.get_by_role("main", name="Cluster")
-    expect(stage.get_by_text("This lab could not be opened")).to_be_visible()
+    expect(stage.get_by_text("This lab couldn't be opened")).to_be_visible()
     expect(stage).to_contain_text(says)
     # The browser logs every failed response.
     watch.errors[:] = [said for said in watch.errors if "status of 404" not in said and "WebSocket" not in said]

@@ -63,7 +63,7 @@ def test_history_stays_available_without_a_connection(page: Page, own_server: Se
     own_server.stop()
     expect(page.get_by_role("button", name="Try now")).to_be_visible()
     expect(lab.stage.get_by_text("The server is restarting", exact=True)).to_be_visible()
-    expect(lab.stage.get_by_text("What has loaded is still here.")).to_be_visible()
+    expect(lab.stage.get_by_text("Everything already loaded is still here.")).to_be_visible()
     page.keyboard.press("ArrowLeft")
     lab.expect_event(at - 1)
     page.keyboard.press("Home")
@@ -80,7 +80,7 @@ def test_changing_the_key_in_the_url_changes_the_role(page: Page, server: Server
     lab = Lab(page).open(f"{server.url}/lab#room={opened['room']}&key={opened['watch']}")
     page.keyboard.press("1")
     page.keyboard.press("c")
-    expect(lab.notices.get_by_text("You are watching this room.")).to_be_visible()
+    expect(lab.notices.get_by_text("You're watching this room.")).to_be_visible()
     with page.expect_event("load"):
         page.evaluate("fragment => { location.hash = fragment; }", f"#room={opened['room']}&key={opened['control']}")
     lab.ready()

@@ -18,7 +18,7 @@ from tests.several_servers.servers import two_servers
 
 def reconnected(lab: Lab) -> None:
     """Wait until the page has reconnected."""
-    expect(lab.stage.get_by_text("What has loaded is still here.")).to_be_hidden(timeout=300_000)
+    expect(lab.stage.get_by_text("Everything already loaded is still here.")).to_be_hidden(timeout=300_000)
 
 
 def dies_while_time_runs(lab: Lab, restarted: Restarted) -> None:
@@ -56,7 +56,7 @@ def test_an_open_lab_continues_after_a_restart(new_context: NewContext, restarte
     other.expect_event(at)
 
     restarted.kill()
-    expect(one.stage.get_by_text("What has loaded is still here.")).to_be_visible()
+    expect(one.stage.get_by_text("Everything already loaded is still here.")).to_be_visible()
     restarted.start()
     for lab in (one, other):
         reconnected(lab)
@@ -105,7 +105,7 @@ def test_a_room_from_a_diverging_engine_is_read_only(page: Page, restarted: Rest
     restarted.start()
     reconnected(lab)
     expect(lab.stage.get_by_text("This room is read-only")).to_be_visible()
-    expect(lab.stage.get_by_text(f"Made by engine 0.0.1; {ENGINE_VERSION} differs from event")).to_be_visible()
+    expect(lab.stage.get_by_text(f"Recorded with engine 0.0.1; {ENGINE_VERSION} differs from event")).to_be_visible()
     # Steps after the divergence, including the crash, are not shown.
     expect(lab.server("S1")).not_to_have_accessible_name(re.compile(", down, "))
     page.keyboard.press("c")

@@ -159,7 +159,7 @@ def test_a_small_course(page: Page, new_context: NewContext, server: Server, tmp
     wei, namesake = (StudentPage(new_context().new_page()) for _ in range(2))
     namesake.page.goto(link)
     namesake.identify(WEI)
-    namesake.press("This is not me")
+    namesake.press("This isn't me")
     submit_dialog(namesake.page, "Choose again")
     namesake.identify(NAMESAKE)
     wei.page.goto(link)
@@ -206,7 +206,7 @@ def test_a_small_course(page: Page, new_context: NewContext, server: Server, tmp
     wei.page.reload()
     quiz = score_of(wei, "Quiz 1")
     wei.item("Week 1").get_by_text("Points and feedback").click()
-    expect(wei.item("Week 1")).to_contain_text("Generated problems give 80% of the points")
+    expect(wei.item("Week 1")).to_contain_text("Generated problems make up 80% of the points")
     expect(wei.item("Week 1").get_by_role("table")).to_contain_text("Leader election")
 
     owner.open("Gradebook")

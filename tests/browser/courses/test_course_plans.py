@@ -64,7 +64,7 @@ def test_three_week_course_with_a_roster_and_a_later_start_can_be_copied(new_con
     expect(staff.item("Final quiz")).to_contain_text(re.compile(r"Due Wed, Apr 10, 11:59\sPM GMT\+2"))
 
     staff.press(f"View as a student: {HOMEWORK}")
-    expect(page.get_by_text("You are viewing this as a student.")).to_be_visible()
+    expect(page.get_by_text("You're viewing this as a student.")).to_be_visible()
     expect(staff.item(HOMEWORK)).to_contain_text(re.compile(r"11:59\sPM GMT\+1 \(\w+ 06:59\sAM your time\)"))
     staff.press(f"Start: {HOMEWORK}")
     expect(page.get_by_role("link", name="Start: FLP")).to_be_visible()
@@ -158,7 +158,7 @@ def test_homework_needs_only_a_lesson_and_can_be_duplicated(page, server):
 
     staff.open("Lessons")
     page.get_by_role("button", name="Write").first.click()
-    expect(page.get_by_text("Fill in the form, and then publish it.")).to_be_visible()
+    expect(page.get_by_text("Fill in the form, then publish it.")).to_be_visible()
     expect(page.locator("[aria-invalid=true]")).to_have_count(0)
 
 

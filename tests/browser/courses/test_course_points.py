@@ -37,7 +37,7 @@ def test_form_refuses_late_work_by_default_and_shows_the_rule_of_earlier_assignm
     open_as(page, term, term.owner)
     staff, rule = StaffPage(page), page.get_by_label("After the due date").locator("option:checked")
     staff.begin_assignment("Homework", "New")
-    expect(rule).to_have_text("Late work is not accepted")
+    expect(rule).to_have_text("Late work isn't accepted")
     staff.finish_assignment("New")
     staff.begin_assignment("Practice set", "Lenient")
     staff.unfold()
@@ -112,7 +112,7 @@ def test_pages_agree_on_a_student_in_the_middle_of_a_quiz(page, new_context, wat
     expect(page.get_by_role("link", name="Ben Stone")).to_be_visible()
     staff.open("Assignments")
     staff.press("Progress: Homework")
-    expect(page.get_by_text("1 at work, 3 not started")).to_be_visible()
+    expect(page.get_by_text("1 working, 3 not started")).to_be_visible()
     expect(page.get_by_role("row", name="Ada Lovelace")).to_contain_text("105 of 100")
 
 
@@ -155,7 +155,7 @@ def test_staff_see_the_tries_and_hints_of_a_round_and_merge_its_student(page, wa
     expect(page.get_by_role("heading", name="Wei Wang (S3)")).to_be_visible()
     page.get_by_text("Points and feedback").click()
     expect(page.locator(".grade-card")).to_contain_text(
-        re.compile("problems give 80%.*Rules tried.*2 tries", re.DOTALL)
+        re.compile("problems make up 80%.*Rules tried.*2 tries", re.DOTALL)
     )
 
 

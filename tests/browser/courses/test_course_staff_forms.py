@@ -124,7 +124,7 @@ def test_rare_settings_appear_only_where_they_are_in_use(page, term):
     for homework, count in ((usual, 0), (unusual, 1)):
         open_as(page, term, term.admin, f"#assignments/{homework['id']}")
         expect(page.get_by_label("Title")).to_have_value(homework["title"])
-        for label in ("Weight of each goal", "Value of a trace"):
+        for label in ("Weight of each goal", "Credit for a trace"):
             expect(page.get_by_label(label)).to_have_count(count)
 
     staff = StaffPage(page)

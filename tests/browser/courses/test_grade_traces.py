@@ -31,7 +31,7 @@ def test_from_the_home_page_to_a_csv_and_a_wrong_answer(page, server, tmp_path):
         page.get_by_role("button", name="Choose a folder").click()
     chooser.value.set_files(tmp_path)
     expect(page.get_by_role("rowheader", name="Wei (b.html)")).to_be_visible()
-    page.get_by_label("Whose is b.html?").select_option(label="The same student as a.html")
+    page.get_by_label("Whose file is b.html?").select_option(label="The same student as a.html")
     expect(page.get_by_role("rowheader", name="Wei")).to_have_count(1)
     page.get_by_role("button", name="Download CSV").click()
     question = page.get_by_role("dialog", name="What should unsigned files earn?")

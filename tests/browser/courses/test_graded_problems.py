@@ -85,14 +85,14 @@ def test_student_solves_problems_on_a_phone_and_sees_the_score(page, new_context
         box.press("Space")
     phone.get_by_role("button", name="Submit my answer").press("Enter")
     expect(problem.verdict).to_be_focused()
-    expect(phone.get_by_text("You have completed this type of problem.")).to_be_visible()
+    expect(phone.get_by_text("You've completed this type of problem.")).to_be_visible()
     phone.get_by_role("link", name="Overview").tap()
     phone.get_by_role("button", name="Hand in").tap()
     expect(phone.get_by_text("Your score: 40 of 100")).to_be_visible()
     assert violations(phone) == []
 
     phone.goto(f"{served.http}/lab?lesson=the-raft-algorithm&scenario=the-election-restriction")
-    expect(phone.get_by_role("group", name="Homework")).to_contain_text("Work here does not count")
+    expect(phone.get_by_role("group", name="Homework")).to_contain_text("Work here doesn't count")
     expect(phone.get_by_role("button", name="Open the homework")).to_be_visible()
 
     page.reload()
@@ -138,7 +138,7 @@ def test_quiz_keeps_a_selection_warns_of_its_end_and_only_then_shows_results(pag
     page.reload()
     expect(page.get_by_text("Your answer was sent.")).to_be_visible()
     expect(problem.verdict).to_have_count(0)
-    page.get_by_role("link", name="All problems of this assignment").click()
+    page.get_by_role("link", name="All problems in this assignment").click()
     expect(page.get_by_text("1 of 2 problems answered.")).to_be_visible()
     assert violations(page) == []
 
@@ -149,9 +149,9 @@ def test_quiz_keeps_a_selection_warns_of_its_end_and_only_then_shows_results(pag
     page.get_by_role("link", name="Start: Problem 2").click()
     GradedPage(page, keys)
     set_server_clock(50)
-    expect(page.get_by_role("alert").first).to_have_text(re.compile("It closes within 1 minute|The time is up"))
+    expect(page.get_by_role("alert").first).to_have_text(re.compile("It closes within 1 minute|Time is up"))
     set_server_clock(0)
-    expect(page.get_by_text("You submitted no answer to “Problem 2")).to_be_visible()
+    expect(page.get_by_text("You didn't submit an answer to “Problem 2")).to_be_visible()
     expect(page.get_by_text("Points: 50 of 100.")).to_be_visible()
     page.get_by_role("link", name="Review: Problem 1").click()
     expect(problem.verdict).to_have_attribute("data-verdict", "correct")

@@ -19,7 +19,7 @@ def test_the_form_shows_the_shares_with_and_without_generated_problems(page, ser
     page.get_by_label("Lesson", exact=True).select_option("the-raft-algorithm")
     expect(shares).to_be_visible()
     expect(shares).to_contain_text("generated problems 80%")
-    expect(form).to_contain_text("The answers of built-in lessons are public.")
+    expect(form).to_contain_text("The answers to built-in lessons are public.")
     staff.unfold()
     page.get_by_label("From generated problems").fill("0")
     expect(shares).not_to_contain_text("generated problems")

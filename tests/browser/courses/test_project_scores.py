@@ -40,10 +40,10 @@ def test_folder_is_handed_in_and_its_score_is_checked(page, watch, new_context, 
     expect(dialog.locator("code")).to_contain_text("report.json target/release/my-raft")
     dialog.get_by_label("Report file").set_input_files(folder / "report.json")
     dialog.get_by_role("button", name="Hand in").click()
-    expect(dialog.get_by_role("alert")).to_contain_text("Choose the folder that has your source code")
+    expect(dialog.get_by_role("alert")).to_contain_text("Choose the folder that contains your source code")
     dialog.get_by_label("Folder of your project").set_input_files(folder)
     expect(dialog.get_by_role("status")).to_contain_text("src/raft.rs")
-    expect(dialog.get_by_role("status")).to_contain_text("these crates cannot be downloaded: serde.")
+    expect(dialog.get_by_role("status")).to_contain_text("these crates can't be downloaded: serde.")
     submit_dialog(student.page, "Hand in")
     expect(student.item("Project")).to_contain_text("Handed in")
 

@@ -100,7 +100,7 @@ def test_first_upload_reads_a_workbook_and_closes_joining(page, own_server):
     expect(dialog.get_by_label("let only students on the roster join")).to_be_checked()
     submit_dialog(page, "Save the roster")
     page.get_by_role("link", name="Settings", exact=True).click()
-    expect(page.get_by_label("Let students join who are not on the roster")).not_to_be_checked()
+    expect(page.get_by_label("Let students who aren't on the roster join")).not_to_be_checked()
 
 
 def test_list_of_a_class_without_a_course_is_corrected_in_its_table(page, own_server):

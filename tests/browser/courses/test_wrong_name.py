@@ -29,7 +29,7 @@ def test_wrong_name_is_corrected_and_a_deleted_attempt_is_shown(page, own_server
     room = f"{own_server.url}/api/homework/{homework['homework']}/room"
     assert page.request.post(room, data={"scenario": "an-election"}).ok
 
-    page.get_by_role("button", name="This is not me").click()
+    page.get_by_role("button", name="This isn't me").click()
     expect(page.get_by_text("The name Wei Wang (S1) becomes free again.")).to_be_visible()
     begin_as(page, "Wei Wang (S2)")
 

@@ -127,7 +127,7 @@ def test_a_log_in_which_nothing_was_checked_has_no_tick_and_no_quorum(page: Page
     Lab(page).ready()
     expect(page.locator(".rec-ok")).to_have_text("nothing checked")
     expect(page.locator(".rec-ok .ico, .tabok")).to_have_count(0)
-    expect(page.get_by_text("The imported log does not show entries")).to_be_visible()
+    expect(page.get_by_text("The imported log doesn't show entries")).to_be_visible()
     expect(page.get_by_text("commit 0")).to_have_count(0)
     inspector = page.get_by_role("complementary", name="Inspector")
     page.get_by_role("tab", name="Safety").click()
@@ -161,7 +161,7 @@ def test_a_gzip_file_opens_with_all_its_members_unless_it_is_cut_off(lab: Lab) -
     # Each browser has its own DecompressionStream, so the test in deno does not show this.
     appended = b"".join(gzip.compress(line) for line in text_of(*BROKEN).encode().splitlines(keepends=True))
     drop_bytes(appended[:-3])
-    expect(lab.notices.get_by_text("mine.jsonl.gz is a gzip file that is cut off or damaged.")).to_be_visible()
+    expect(lab.notices.get_by_text("mine.jsonl.gz is a truncated or damaged gzip file.")).to_be_visible()
     drop_bytes(appended)
     lab.page.wait_for_url(re.compile("/imports/"))
     # The findings need the lines of later members.

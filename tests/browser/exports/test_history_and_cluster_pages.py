@@ -69,7 +69,7 @@ def test_the_page_of_real_servers_opens_at_the_entry_with_the_cause_and_the_term
         vote_for_a_worse_log(servers)
         [violation] = find_violations(servers).values()
         page.goto(write_page(servers.record, command=("python3", str(program))).url)
-    expect(page.get_by_text("my_raft.py ran as real servers")).to_be_attached()
+    expect(page.get_by_text("my_raft.py ran as real server processes")).to_be_attached()
     expect(page.get_by_role("columnheader", name="41", exact=True)).to_be_in_viewport()
     inspector = page.get_by_role("complementary", name="Inspector")
     expect(inspector.locator(".ev-h")).to_contain_text(f"{violation.time_s:.3f} s")

@@ -98,7 +98,7 @@ def test_a_session_is_played_from_a_file(story: Path, new_context: NewContext, t
     expect(alone.top.get_by_role("group", name="Trace")).to_have_attribute("title", RECORDED)
     expect(alone.top.get_by_text("verified", exact=True)).to_be_visible()
     expect(lab.lesson.get_by_role("heading", name="story")).to_be_visible()
-    expect(lab.lesson.get_by_text("every event is the same")).to_be_visible()
+    expect(lab.lesson.get_by_text("every event matches")).to_be_visible()
 
     # step
     lab.time.get_by_role("button", name="Forward one event").click()
@@ -190,7 +190,7 @@ def test_a_long_recording_reports_omitted_explanations(
     page, _ = page_of_trace(read_trace(text), text, "long.trace.jsonl")
     (tmp_path / "long.html").write_text(page, encoding="utf-8")
     lab = alone.open(tmp_path / "long.html", "#event=60").lab
-    missing = lab.inspector.get_by_text(re.compile("^This page does not explain this event"))
+    missing = lab.inspector.get_by_text(re.compile("^This page doesn't explain this event"))
     expect(missing).to_be_visible()
     expect(alone.why()).not_to_be_empty()
     for key in ("Home", "Shift+ArrowRight", "Escape", "y"):

@@ -217,7 +217,7 @@ def test_students_follow_the_presenter(page: Page, new_context: NewContext, serv
 
     # With following off, students can navigate but still cannot act.
     dashboard.follow.click()
-    expect(amara.standing("In the lecture of Dr. Okafor")).to_be_visible()
+    expect(amara.standing("In Dr. Okafor's lecture")).to_be_visible()
     amara.page.keyboard.press("End")
     amara.lab.expect_event(end)
     amara.page.keyboard.press("c")

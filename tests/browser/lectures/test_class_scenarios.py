@@ -91,7 +91,7 @@ def test_moving_to_the_next_scenario_keeps_all_work(
     dialog = ask_to_move(page)
     assert chosen(dialog) == NEXT
     expect(dialog).to_contain_text("The class is at Leader election.")
-    expect(dialog).to_contain_text("1 student who is following will move at once.")
+    expect(dialog).to_contain_text("1 student who is following will move immediately.")
     expect(dialog).to_contain_text("1 student exploring alone can finish first.")
     dialog.get_by_role("button", name="Take the class there").click()
 
@@ -144,7 +144,7 @@ def test_the_scenario_dialog_works_with_the_keyboard(page: Page, server: Server)
     expect(dialog.get_by_role("combobox", name="To")).to_be_focused()
     page.keyboard.press("End")
     assert chosen(dialog) == "Sandbox"
-    expect(dialog.get_by_role("status")).to_have_text("Five servers. No steps, no goals and no questions.")
+    expect(dialog.get_by_role("status")).to_have_text("Five servers. No steps, goals or questions.")
     page.keyboard.press("Tab")
     page.keyboard.press("Tab")
     expect(dialog.get_by_role("button", name="Take the class there")).to_be_focused()
@@ -159,7 +159,7 @@ def test_a_failed_move_shows_an_error_in_the_dialog(page: Page, server: Server, 
     dialog = ask_to_move(page)
     page.context.set_offline(True)
     dialog.get_by_role("button", name="Take the class there").click()
-    expect(dialog.get_by_role("alert")).to_contain_text("The server cannot be reached.")
+    expect(dialog.get_by_role("alert")).to_contain_text("The server can't be reached.")
     page.context.set_offline(False)
     watch.errors[:] = [said for said in watch.errors if "INTERNET_DISCONNECTED" not in said]
     dialog.get_by_role("button", name="Take the class there").click()

@@ -259,7 +259,7 @@ def test_a_class_builds_a_rule(new_context, server, frames, scenario, own, popul
                 has_fallen = True
                 expect(slide.locator(".marked")).to_have_attribute("data-blank", form.verdict(popular).blank)
                 expect(phone.locator(".rule-status")).to_contain_text(form.verdict(popular).heading)
-                for text in ("The class tests:", "What you voted for fails"):
+                for text in ("The class is testing:", "The choice you voted for fails"):
                     expect(phone.get_by_text(text)).to_be_in_viewport()
                 expect(phone.locator(".own-vote .marked")).to_have_attribute("data-blank", form.verdict(own).blank)
                 expect(phone.get_by_text("You chose this too")).to_have_count(int(scenario == "the-read"))
@@ -285,7 +285,7 @@ def test_a_phone_names_the_option_under_test_and_judges_its_own(new_context, req
         box = hall.phone.locator(".predict")
         expect(box.locator("> blockquote")).to_have_text(right.says)
         expect(box.locator("> .predict-h")).to_have_text("It holds")
-        expect(box.locator(".own-vote > *")).to_have_text(["What you voted for fails", own.says, own.instead])
+        expect(box.locator(".own-vote > *")).to_have_text(["The choice you voted for fails", own.says, own.instead])
 
 
 @pytest.mark.parametrize(

@@ -237,7 +237,7 @@ def test_the_verdict_of_a_broken_rule_fits_above_the_cluster(visitor: Visitor) -
     expect(page.locator(".demonstration")).to_have_attribute("data-state", re.compile(r"\w"))
     project(visitor)
     visitor.press("End")
-    expect(page.locator(".demonstration-harm")).to_contain_text("A confirmed write is gone")
+    expect(page.locator(".demonstration-harm")).to_contain_text("An acknowledged write is gone")
     expect(page.locator(".demonstration")).to_be_in_viewport(ratio=1)
     assert box(lab.stage)["height"] >= 720 / 2
 

@@ -50,10 +50,10 @@ def test_a_vote_on_the_changed_run_is_not_marked_wrong(hall):
     hall.vote(0)
     hall.post("/vote", {"question": "is-longest-best", "seconds": 0})
     hall.hurry()
-    expect(lesson.locator(".disturbed")).to_contain_text("does not answer the question")
+    expect(lesson.locator(".disturbed")).to_contain_text("doesn't answer the question")
     hall.advance_to("act")
     hall.advance_to("turn")
-    expect(hall.phone.locator(".feedback", has_text="your vote is not graded")).to_be_visible()
+    expect(hall.phone.locator(".feedback", has_text="your vote isn't graded")).to_be_visible()
     expect(hall.phone.locator(".predict.wrong")).to_have_count(0)
 
 

@@ -74,7 +74,7 @@ def test_a_scenario_is_done_after_its_question_and_its_challenge(page: Page, sho
     page.get_by_role("link", name="Try another problem").click()
     answer(page, rightly=True)
     expect(
-        page.get_by_text("full points now take 2 right answers in your first 3 problems. You have 1.")
+        page.get_by_text("full credit now requires 2 right answers in your first 3 problems. You have 1.")
     ).to_be_visible()
     expect(page.locator("#completion")).to_contain_text("solved the problem. You also need to replay the scenario")
     assert violations(page) == []
@@ -113,16 +113,16 @@ def test_a_wrong_answer_stays_in_view_and_the_recap_asks_again(page: Page, short
     assert violations(page) == []
     points = "Object.values(JSON.parse(localStorage['orbital-raft.progress']).scenarios)[0].points"
     before = page.evaluate(points)
-    missed.get_by_role("button", name="That is wrong").click()
+    missed.get_by_role("button", name="That's wrong").click()
     expect(missed.locator(".missed-verdict")).to_be_focused()
     page.reload()
-    expect(missed).to_contain_text(re.compile("You have it now.*Right answer: S1.*You said: “S2”"))
+    expect(missed).to_contain_text(re.compile("Now you've got it.*Right answer: S1.*You said: “S2”"))
     assert page.evaluate(points) == before
 
 
 def test_a_problem_from_a_link_does_not_solve_the_challenge(page: Page, short_course: Server) -> None:
     page.goto(f"{short_course.url}/challenge/every-kind/pick-a-server?seed=7")
-    expect(page.locator("#note")).to_contain_text("does not count")
+    expect(page.locator("#note")).to_contain_text("doesn't count")
     answer(page, rightly=True)
     expect(page.locator("#completion")).to_contain_text("Solve one problem")
 
@@ -143,7 +143,7 @@ def test_homework_leads_to_its_graded_challenge(page: Page, short_course: Server
     for link in page.locator(".topbar a").all():
         assert "/homework#" in link.get_attribute("href")
     lab.lesson.get_by_role("button", name="Solve the graded problems").click()
-    expect(page.get_by_text("Solve 2 of at most 3 problems")).to_be_visible()
+    expect(page.get_by_text("Get 2 right out of at most 3 problems")).to_be_visible()
     assert "seed" not in page.url
 
 
@@ -165,6 +165,6 @@ def test_the_first_challenge_is_one_easy_part_and_a_longer_one_says_so(page: Pag
     for name in (str(problem.solution["needed"]), "Yes" if problem.solution["answer"] else "No"):
         page.get_by_role("radio", name=name, exact=True).check()
     page.locator("[data-does=check]").click()
-    expect(page.locator(".just-mastered")).to_have_text("You have solved the problem.")
+    expect(page.locator(".just-mastered")).to_have_text("You've solved the problem.")
     page.goto(f"{server.url}/challenge/the-raft-algorithm/an-election")
     expect(page.locator(".problem-question .chip")).to_have_text("Part 1 of 2")

@@ -14,7 +14,7 @@ def test_a_stray_crash_blocks_the_answer_until_the_step_is_started_again(page, s
     lock = lab.lesson.get_by_role("button", name="Lock in answer")
     lab.server("S4").click()
     page.keyboard.press("c")
-    expect(lab.lesson).to_contain_text("You also did “Crash S4”, so this run does not answer the question.")
+    expect(lab.lesson).to_contain_text("You also did “Crash S4”, so this run doesn't answer the question.")
     expect(lock).to_be_disabled()
 
     lab.lesson.get_by_role("button", name="Start this step again").click()

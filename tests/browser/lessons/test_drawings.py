@@ -26,7 +26,7 @@ def test_only_a_booking_of_an_earlier_term_can_be_lost(new_context, server):
     logs, grid = own.locator(".drawing-log").last.bounding_box(), own.get_by_role("table").bounding_box()
     assert logs["x"] >= grid["x"] + grid["width"]
     own.get_by_role("button", name="Fill in the rest").click()
-    expect(own.get_by_text("So no leader is the first to lack it")).to_be_visible()
+    expect(own.get_by_text("So there's no first leader that lacks it")).to_be_visible()
 
     earlier = find("winner-log-earlier-term")
     earlier.get_by_role("radio", name="last term 3, 3 entries").click()
@@ -65,17 +65,17 @@ def test_no_choice_of_outcomes_avoids_the_contradiction_of_flp(new_context, serv
     expect(starts).to_be_hidden()
     page.get_by_role("heading", name="The proof of FLP").click()
     starts.get_by_role("button", name="Crash S3").click()
-    expect(starts.get_by_role("status")).to_contain_text("Some start must be open.")
+    expect(starts.get_by_role("status")).to_contain_text("Some starting state must be open.")
     starts.get_by_role("button", name="B: Start 4").click()
     expect(starts.get_by_role("status")).to_contain_text("no contradiction")
     starts.get_by_role("button", name="Crash S4").click()
-    expect(starts.get_by_role("status")).to_contain_text("Some start must be open.")
+    expect(starts.get_by_role("status")).to_contain_text("Some starting state must be open.")
 
     swap = find("flp-swap")
     swap.get_by_role("button", name="Continue").focus()
     for _ in range(3):
         page.keyboard.press("Enter")
-    expect(swap.locator("li:visible")).to_contain_text("so s is a step of P too")
+    expect(swap.locator("li:visible")).to_contain_text("so s also happens at P")
     expect(swap.get_by_role("button", name="Start again")).to_be_focused()
     assert page.evaluate("document.documentElement.scrollWidth") == 390
 

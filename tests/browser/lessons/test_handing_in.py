@@ -88,7 +88,7 @@ def test_the_first_answer_survives_a_reload_starting_over_and_a_move_to_another_
     expect(lab.lesson).not_to_contain_text("The older leader steps down")
 
     page.get_by_role("button", name="Start over").click()
-    expect(page.get_by_text("Only for practice")).to_be_visible()
+    expect(page.get_by_text("Practice only")).to_be_visible()
     page.get_by_role("link", name=re.compile("^Step 6:")).click()
     freeze_the_leader()
     expect(lab.lesson).to_contain_text("You said: “S5 steps down, because S4 has the earlier term”")
@@ -121,7 +121,7 @@ def test_the_first_answer_survives_a_reload_starting_over_and_a_move_to_another_
 
     page.goto(f"{server.url}/chapter/the-raft-algorithm?after=an-election")
     offer = page.locator(".section-end .work-offer:visible")
-    expect(offer).to_contain_text("You have work on “The Raft algorithm” that isn’t saved in a file yet.")
+    expect(offer).to_contain_text("You have work on “The Raft algorithm” that isn't saved in a file yet.")
     offer.get_by_role("button", name="Save my work").click()
     save_as(lab, "Ada", "3 of 15 points", tmp_path)
     expect(offer).to_contain_text("is saved in a file")
@@ -134,7 +134,7 @@ def test_a_full_storage_is_reported_and_the_work_can_still_be_saved(new_context,
     reader = Reader(page, speed_keys="0==")
     assert reader.next_input() == "answer"
     reader.answer(next(iter(the_scenario("the-raft-algorithm", "an-election").questions)))
-    expect(lab.notices).to_contain_text("This browser’s storage is full")
+    expect(lab.notices).to_contain_text("This browser's storage is full")
     lab.notices.get_by_role("button", name="Save my work").click()
     expect(page.get_by_role("dialog")).to_contain_text("Safari deletes it after a week")
     page.get_by_role("button", name="Save the file").click()

@@ -28,7 +28,7 @@ def test_homework_asks_before_a_jump_costs_points_and_its_public_copy_says_that_
     own = ask(page.request, server.url, "/api/homework/begin", {"code": code, "identity": "Student A", "sure": True})
     Lab(page).open(f"{server.url}/lab?homework={own['homework']}&scenario={ELECTION}&step=third-vote")
     dialog = page.get_by_role("dialog", name="Skip 2 questions?")
-    expect(dialog).to_contain_text("Skipping costs 2 of the homework’s 75 points.")
+    expect(dialog).to_contain_text("Skipping costs 2 of the homework's 75 points.")
     page.keyboard.press("Enter")
     expect(page.locator(".predict")).to_contain_text("Points for a right answer: 1.")
     page.locator(".predict .opt").nth(1).click()
@@ -44,7 +44,7 @@ def test_homework_asks_before_a_jump_costs_points_and_its_public_copy_says_that_
     page.get_by_role("button", name="Back", exact=True).click()
     expect_step(page, 4)
     page.locator(".act.next").click()
-    expect(page.locator(".predict.open")).to_contain_text("Only for practice")
+    expect(page.locator(".predict.open")).to_contain_text("Practice only")
     page.get_by_role("button", name="Hand in").click()
     page.get_by_role("button", name="See your score").click()
     expect(page.locator(".hw-s")).to_contain_text(re.compile(r"1 of 11 goals met, \d skipped"))
@@ -52,7 +52,7 @@ def test_homework_asks_before_a_jump_costs_points_and_its_public_copy_says_that_
 
     page.goto(f"{server.url}/lab?lesson={RAFT}&scenario={ELECTION}&step=votes")
     expect_step(page, 2)
-    expect(page.get_by_role("group", name="Homework")).to_contain_text("Work here does not count")
+    expect(page.get_by_role("group", name="Homework")).to_contain_text("Work here doesn't count")
     page.get_by_role("button", name="Open the homework").click()
     expect(page.get_by_role("group", name="Homework")).to_contain_text("Homework: Week 3")
     expect_step(page, 2)
@@ -76,7 +76,9 @@ def test_a_late_step_says_that_it_is_opening_and_earlier_history_arrives_when_it
     page.get_by_role("button", name="Skip", exact=True).wait_for()
     received.clear()
     jump(page, 4)
-    expect(page.get_by_role("dialog")).to_contain_text("If you hand in your work, skipping costs their points.")
+    expect(page.get_by_role("dialog")).to_contain_text(
+        "If you hand in your work, you lose the points for what you skip."
+    )
     page.get_by_role("button", name="Skip anyway").click()
     expect_step(page, 4)
     expect(page.locator(".step-wait")).to_be_hidden()

@@ -38,9 +38,9 @@ def test_the_game_can_be_lost_and_won_by_touch(new_context, server):
 
     for each in ("S3", None, None, None, None):
         move(each)
-    expect(warning).to_contain_text("Delivering it now would settle it for S3. It can wait for 2 more moves.")
+    expect(warning).to_contain_text("Delivering it now would settle it in favor of S3. It can wait for 2 more moves.")
     page.get_by_role("button", name="Show how: S1").tap()
-    expect(lit).to_have_text(["S1’s entry committed"])
+    expect(lit).to_have_text(["S1's entry committed"])
     page.get_by_role("button", name="Back to your run").tap()
     expect(moves).to_have_count(5)
 

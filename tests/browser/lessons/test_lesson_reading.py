@@ -96,7 +96,7 @@ def test_neither_a_finding_nor_the_conclusion_comes_before_the_question(design, 
     lab.lesson.get_by_label("Restart it").check()
     expect(conclusion).to_be_hidden()
     lab.lesson.get_by_role("button", name="Choose this design").click()
-    expect(lab.lesson).to_contain_text("Your design is in force")
+    expect(lab.lesson).to_contain_text("Your design is in effect")
     expect(conclusion).to_be_hidden()
     # Two leaders break several properties, and each new finding pauses the run.
     play = lab.time.get_by_role("button", name="Play", exact=True)

@@ -21,13 +21,13 @@ def test_the_picture_starts_from_the_real_cut_and_marks_changes(new_context, ser
     figure = page.locator(".majorities")
     result = figure.get_by_role("status")
     read_on(lab, steps=1)
-    expect(result).to_have_text("S2's side can elect a leader and commit. The other side cannot.")
+    expect(result).to_have_text("S2's side can elect a leader and commit. The other side can't.")
     read_on(lab, steps=3)
-    expect(result).to_contain_text("The sides share no server")
+    expect(result).to_contain_text("The sides have no server in common")
     figure.get_by_role("slider", name="S2").press("ArrowUp")
     expect(figure).to_contain_text("What if")
     figure.get_by_role("button", name="Back to your run").click()
-    expect(result).to_contain_text("The sides share no server")
+    expect(result).to_contain_text("The sides have no server in common")
 
 
 def test_only_a_direct_switch_is_pulled_apart_by_mouse_and_keyboard(new_context, server):

@@ -45,7 +45,7 @@ def test_an_attack_of_ones_own_reaches_the_goal_and_the_lesson_goes_on(new_conte
     lab, stage = open_scenario(new_context, server, "capstone", "the-careless-voter")
     read_on(lab, steps=1)
     lab.lesson.locator(".btn.next.ready").click()
-    expect(lab.lesson.locator(".move-count")).to_have_text("Your moves: 0. One solution has 5.")
+    expect(lab.lesson.locator(".move-count")).to_have_text("Your moves: 0. One solution takes 5.")
     expect(lab.lesson.locator("button.act")).to_have_count(0)
     stage.drag_away("S2")
     stage.write()
@@ -91,9 +91,7 @@ def test_a_plan_that_can_no_longer_succeed_says_so_until_it_is_undone(new_contex
     lab.lesson.locator(".btn.next.ready").click()
     note = lab.lesson.locator(".late:visible")
     lab.lesson.locator('[data-move="write"]').click()
-    expect(note).to_have_text(
-        "Too late: another log has changed, or there was a second election. Undo, or start again."
-    )
+    expect(note).to_have_text("Too late: another log has changed, or there was a second election. Undo or start again.")
     lab.lesson.get_by_role("button", name="Undo").click()
     expect(note).to_have_count(0)
 

@@ -35,7 +35,7 @@ def test_a_lesson_resumes_where_it_was_left(page: Page, server: Server) -> None:
     lab.ready()
     expect(lab.lesson.get_by_text("S4 has only its own vote so far")).to_be_visible()
     expect(lab.server("S4")).to_have_accessible_name(re.compile(", candidate, term 1, "))
-    expect(lab.notices).to_contain_text("You are back where you left off.")
+    expect(lab.notices).to_contain_text("You're back where you left off.")
 
 
 def test_a_lesson_resumes_after_a_server_restart(page: Page, tmp_path: Path, watch: Watch) -> None:
@@ -68,7 +68,7 @@ def test_starting_over_can_be_undone(page: Page, server: Server) -> None:
     lab.lesson.get_by_role("button", name="Start over").click()
     expect(lab.lesson.get_by_text("Five servers share one log")).to_be_visible()
     expect(lab.server("S4")).to_have_accessible_name(re.compile(", follower, term 0, "))
-    lab.notices.get_by_role("button", name="Go back to the run before").click()
+    lab.notices.get_by_role("button", name="Go back to the previous run").click()
     expect(lab.server("S4")).to_have_accessible_name(re.compile(", candidate, term 1, "))
 
 
@@ -150,10 +150,10 @@ def test_the_rounds_lead_from_the_home_page_to_a_sheet_that_can_be_shared(page: 
     expect(page.locator(".attack-verdict")).to_contain_text(re.compile("Repair it in round [2-79]"))
 
     page.get_by_role("button", name="Copy a link to your sheet").click()
-    expect(page.get_by_text("The link is copied.")).to_be_visible()
+    expect(page.get_by_text("Link copied.")).to_be_visible()
     link = page.evaluate("localStorage.clear(), navigator.clipboard.readText()")
     page.goto(link)
-    expect(page.get_by_role("heading", name="Somebody found 2 of 9 rules. Can you?")).to_be_visible()
+    expect(page.get_by_role("heading", name="Someone found 2 of 9 rules. Can you?")).to_be_visible()
     page.get_by_role("link", name="Whose log may win?", exact=True).click()
     expect(page.get_by_text("Invent Raft, round 5 of 9")).to_be_attached()
 

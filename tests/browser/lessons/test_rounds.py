@@ -76,7 +76,7 @@ def test_a_round_is_played_with_the_learners_own_moves(new_context, server, fram
     player.watch_it_fall(BY_LENGTH)
     assert not violations_in_both_themes(page)
     player.use(page.get_by_role("button", name="Why?", exact=True))
-    player.use(page.get_by_role("button", name="Try it with Raft’s rule"))
+    player.use(page.get_by_role("button", name="Try it with Raft's rule"))
     expect(page.locator(".other-run")).to_contain_text("S1 does not win term 3")
     leave = "Lesson" if kind is TouchPlayer else "Close the inspector"
     player.use(page.get_by_role("button", name=leave, exact=True))
@@ -97,7 +97,7 @@ def test_the_finale_shows_the_run_in_which_two_accepted_rules_clash(page, server
     rules = ",".join(round_.questions[0].right_options[0] for round_ in ROUNDS).replace("+", "%2B")
     page.goto(f"{server.url}/recap/{LESSON}#rules={rules}")
     verdict = page.locator(".attack-verdict")
-    expect(verdict).to_contain_text("These rules hold alone, but not together. A read waits")
+    expect(verdict).to_contain_text("These rules hold individually, but not together. A read waits")
     expect(verdict.get_by_role("link")).to_have_text([re.compile("round 7"), re.compile("round 8")])
     verdict.get_by_role("button", name="Watch this run").click()
     expect(page.locator(".demonstration")).to_contain_text("A read waits")

@@ -91,7 +91,7 @@ def test_a_wrong_answer_is_diagnosed_and_shown_in_the_lab(new_context, server):
     problem = ProblemPage(page, server.url, "who-can-win", level=2, seed=7)
     wrong = problem.part.respond_with(COMPARES_LENGTHS)
     demonstration = problem.part.judge(wrong).demonstrations[0]
-    expect(page.locator("#note")).to_contain_text("does not count")
+    expect(page.locator("#note")).to_contain_text("doesn't count")
     problem.fill(wrong)
     assert problem.check() == "wrong"
     expect(problem.verdict).to_contain_text(COMPARES_LENGTHS.feedback)
@@ -128,7 +128,7 @@ def test_drawn_problems_count_once_and_lead_to_mastery(page, server):
 
     page.get_by_role("link", name="Next problem").click()
     solve_drawn_problem(page)
-    expect(page.get_by_text("You have mastered level 1.")).to_be_visible()
+    expect(page.get_by_text("You've mastered level 1.")).to_be_visible()
     page.goto(server.url)
     expect(page.locator('[data-outcome-number="3"]')).to_contain_text(re.compile(r"1 of \d+ levels mastered"))
     page.locator("[data-does=forget]").dblclick()

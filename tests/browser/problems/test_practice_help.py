@@ -23,7 +23,7 @@ def test_a_problem_that_is_solved_with_hints_does_not_count(page, server):
         page.locator("[data-does=hint]").click()
         expect(page.locator(".problem-hints p")).to_have_count(count)
     expect(page.locator(".problem-hints")).to_contain_text(part.hints().first_step)
-    expect(page.locator("#note")).to_contain_text("You have seen a hint, so this problem does not count")
+    expect(page.locator("#note")).to_contain_text("You've seen a hint, so this problem doesn't count")
     page.keyboard.press("Enter")
     expect(page.locator(".problem-verdict")).to_have_attribute("data-verdict", "correct")
     assert page.evaluate(SAVED)["attempts"] == []
@@ -61,6 +61,6 @@ def test_the_self_test_survives_a_reload_and_ends_with_what_to_revise(page, serv
     for number in range(2, 13):
         expect(page.locator(".test-title")).to_contain_text(f"Problem {number}:")
         page.locator("#skip").click()
-    expect(page.locator(".test-title")).to_have_text("You solved 1 of 12 problems. Revise these:")
+    expect(page.locator(".test-title")).to_have_text("You solved 1 of 12 problems. Review these:")
     expect(page.locator(".test-summary li")).to_have_count(11)
     assert violations(page) == []

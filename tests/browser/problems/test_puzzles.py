@@ -22,7 +22,7 @@ def test_puzzle_allows_only_its_moves_and_survives_closing_the_lab(server, page)
     expect(puzzle.lab.get_by_role("menuitem")).to_have_text([re.compile("time", re.IGNORECASE)])
     page.keyboard.press("Escape")
     page.keyboard.press("Shift+H")
-    expect(puzzle.lab.locator(".toasts")).to_contain_text("does not allow that move")
+    expect(puzzle.lab.locator(".toasts")).to_contain_text("doesn't allow that move")
 
     puzzle.play(["timeout S3", "settle", "timeout S1", "timeout S2"])
     expect(puzzle.button("cut")).to_have_attribute("aria-disabled", "true")

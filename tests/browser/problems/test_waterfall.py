@@ -38,7 +38,7 @@ def test_the_figure_of_a_lesson_follows_the_playhead(new_context, server):
         position = lab.event()
         page.keyboard.press("ArrowLeft")
         lab.expect_event(position - 1)
-    expect(card).to_contain_text("waits for S1")
+    expect(card).to_contain_text("waiting for S1")
     expect(figure.locator(".fall-line")).to_have_count(0)
     expect(figure.locator('[data-owner="c1"] [data-open]')).to_be_visible()
     page.set_viewport_size({"width": 390, "height": 844})

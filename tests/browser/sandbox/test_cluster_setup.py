@@ -47,7 +47,7 @@ def test_the_form_builds_a_script_and_rates_its_timing(lab: Lab) -> None:
     page.get_by_role("slider", name="A message takes up to").press("Home")
     expect(hint).to_contain_text("Steady")
     page.get_by_text("Give a server its own timeout").click()
-    page.get_by_label("Election timeout of S2").fill("170")
+    page.get_by_label("S2's election timeout").fill("170")
     page.keyboard.press("Tab")
     expect(script).to_have_value(re.compile("\nserver S2 election_timeout=170ms\n"))
     before = page.url

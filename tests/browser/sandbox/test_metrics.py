@@ -39,7 +39,7 @@ def test_the_charts_share_a_cursor_and_a_click_or_a_key_goes_to_that_moment(page
     )
     expect(lab.inspector.locator(".dash-markers")).to_contain_text("crash S1; crash S2")
     slider = lab.inspector.get_by_role("slider", name="Time in the charts")
-    expect(slider).to_have_attribute("aria-valuetext", re.compile("S1 S2 no answer, S3 knows no leader"))
+    expect(slider).to_have_attribute("aria-valuetext", re.compile("S1 S2 no answer, S3 no known leader"))
 
     plot = lab.inspector.locator(".dash-plot").first
     before_the_crash = {"x": plot.bounding_box()["width"] * 0.4, "y": 30}

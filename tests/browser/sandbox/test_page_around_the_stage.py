@@ -56,7 +56,7 @@ def test_a_new_sandbox_is_mostly_stage_with_few_controls_and_all_logs(
 
 def test_the_headline_tells_what_mattered_and_why_explains_it(page: Page, server: Server) -> None:
     lab = Lab(page).enter(server.url, TWO_LEADERS)
-    expect(lab.headline).to_have_text("S2 won the election of term 2. S1 has not heard of it.")
+    expect(lab.headline).to_have_text("S2 won the election of term 2. S1 doesn't know yet.")
     expect(lab.stage.locator('[data-server="S1"] .count')).to_have_text("S1 counts 1 of 5 copies")
     page.get_by_role("button", name="Why?", exact=True).click()
     why = lab.inspector.get_by_role("tabpanel", name="Why")
@@ -120,7 +120,7 @@ def test_a_repair_shows_the_old_entry_leave_and_the_new_one_arrive(
     page.evaluate(RECORD_CLASSES)
     lab.play.click()
     expect(lab.cell("S1", "no-op", "applied")).to_have_count(2)
-    expect(lab.headline).to_have_text("S1 yields to the newer term 2, and discards x = 2.")
+    expect(lab.headline).to_have_text("S1 accepts the newer term 2 and discards x = 2.")
     assert "struck" in page.evaluate("[...added]")
     expect(page.locator(".struck")).to_have_count(0)
 

@@ -50,7 +50,7 @@ def another(leader: Seen) -> str:
 def test_a_server_joins_as_a_learner_is_promoted_and_removed(lab: Lab) -> None:
     leader = lab.leader()
     press_on(lab, leader.id, "a")
-    expect(lab.page.get_by_text("A voter counts at once.")).to_be_visible()
+    expect(lab.page.get_by_text("A voter counts immediately.")).to_be_visible()
     lab.page.get_by_role("menuitem", name="Add S6 as a learner").click()
     lab.run_for(4)
     says(lab, "S6", "learner")
@@ -78,7 +78,7 @@ def test_a_joint_configuration_needs_both_majorities(lab: Lab) -> None:
     # A quorum needs three of the old five and two of the new three. Only two old servers are reachable.
     expect(lab.logs.locator(".voter-count")).to_contain_text(["of 5", "of 3"])
     expect(lab.stage.locator(".meter")).to_have_count(0)
-    expect(lab.situation).to_contain_text("Writes wait for an election: 3 of 5 can vote")
+    expect(lab.situation).to_contain_text("Writes are waiting for an election: 3 of 5 can vote")
 
     lab.stage.get_by_role("button", name="Heal all").click()
     # If the partition has cut off a heartbeat in flight, a follower could time out before the next one.
@@ -130,7 +130,7 @@ def test_a_disabled_menu_item_shows_its_reason(lab: Lab) -> None:
     handed = menu.get_by_role("menuitem", name=re.compile("^Hand leadership to it"))
     expect(handed).to_have_attribute("aria-disabled", "true")
     handed.focus()
-    expect(menu.locator(".menu-script")).to_have_text(f"{leader.id} already leads")
+    expect(menu.locator(".menu-script")).to_have_text(f"{leader.id} is already the leader")
 
 
 def test_the_state_tab_shows_the_lease(lab: Lab) -> None:

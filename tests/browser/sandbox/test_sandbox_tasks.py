@@ -150,4 +150,4 @@ def test_every_suggested_task_can_be_completed(page: Page, server: Server) -> No
     expect(rules.get_by_role("button", name="Play it")).to_be_visible()
     rules.get_by_role("button", name="Close this panel").click()
     done(lab, "Break a rule")
-    expect(lab.suggestion).to_have_text("You have tried everything on the list.")
+    expect(lab.suggestion).to_have_text("You've tried everything on the list.")

@@ -146,7 +146,7 @@ def test_keys_move_between_events(page: Page, server: Server) -> None:
     view.drawing.focus()
     page.keyboard.press("ArrowRight")
     first = view.selected()
-    assert first.startswith("S2's election timer ran out")
+    assert first.startswith("S2's election timer expired")
     page.keyboard.press("ArrowRight")
     expect(view.drawing).not_to_have_attribute("aria-valuetext", first)
     second = view.selected()

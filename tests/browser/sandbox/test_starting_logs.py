@@ -58,17 +58,17 @@ def paste_into_the_table(page, editor):
 @pytest.mark.parametrize("build", [build_by_hand, type_rows, paste_into_the_table])
 def test_an_old_leaders_entries_are_replaced_although_no_client_writes(page, editor, build):
     build(page, editor)
-    editor.get_by_label("Term of S1", exact=True).fill("1")
-    editor.get_by_label("Vote of S3").select_option("S2")
-    editor.get_by_label("commitIndex of S3").fill("2")
+    editor.get_by_label("S1's term", exact=True).fill("1")
+    editor.get_by_label("S3's vote").select_option("S2")
+    editor.get_by_label("S3's commitIndex").fill("2")
     editor.get_by_label("S2 is down").check()
     lab = start(page, editor)
     expect_terms(lab, "S1", [1, 1, 1])
     expect(page.get_by_role("button", name=re.compile("^S3.*term 2, voted S2"))).to_be_visible()
     lab.faster()
-    page.get_by_role("button", name="Choose who stands for election", exact=True).click()
+    page.get_by_role("button", name="Choose who starts an election", exact=True).click()
     expect(page.get_by_role("menuitem")).to_have_text([re.compile(f"^{each}") for each in ("S1", "S3", "Let")])
-    page.get_by_role("menuitem", name="S3 stands for election").click()
+    page.get_by_role("menuitem", name="S3 starts an election").click()
     expect(page.get_by_role("button", name=re.compile("^S3.*leader, term 3"))).to_be_visible()
     expect_terms(lab, "S1", [2, 2])
 
@@ -83,7 +83,7 @@ def test_figure_7_takes_three_clicks_and_can_be_shared(page, editor):
     expect(lab.notices).to_contain_text("Link copied")
     lab = Lab(page.context.new_page()).open(page.evaluate("navigator.clipboard.readText()"))
     expect_terms(lab, "S7", [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3])
-    expect(lab.page.get_by_role("button", name="Choose who stands for election", exact=True)).to_be_visible()
+    expect(lab.page.get_by_role("button", name="Choose who starts an election", exact=True)).to_be_visible()
 
 
 def test_an_unreachable_state_names_the_rule_and_marks_the_entries(page, editor):
@@ -98,7 +98,7 @@ def test_an_unreachable_state_names_the_rule_and_marks_the_entries(page, editor)
     rows.fill("S1: 1:A 2:B\nS2: 1:A 2:B")
     expect(ask(editor, "How could")).to_contain_text("Raft can reach")
     rows.fill("1 x\n1")
-    expect(verdict).to_contain_text("Line 1, index 2: “x” is no term")
+    expect(verdict).to_contain_text("Line 1, index 2: “x” isn't a term")
     rows.fill("S1 | 1 | 1 | 2\nS2 | 1 |   | 2")
     expect(verdict).to_contain_text("Line 2, S2, index 2: This cell is empty")
     rows.fill("Question 3\nindex 1 2 3\n• S3: 1\n• S1 (down): 1 1 2\n• S2: 1 1 (slow)")
@@ -109,7 +109,7 @@ def test_an_unreachable_state_names_the_rule_and_marks_the_entries(page, editor)
     )
     rows.fill("1 3\n2 3\n1")
     expect(verdict).to_contain_text("Log Matching")
-    expect(editor.get_by_label("Term of entry 2 of S2")).to_have_attribute("aria-invalid", "true")
+    expect(editor.get_by_label("Term of S2's entry 2")).to_have_attribute("aria-invalid", "true")
     expect_terms(start(page, editor, "Start anyway"), "S2", [2, 3])
 
 
@@ -137,8 +137,8 @@ def test_exam_questions_are_answered_and_the_logs_survive_watching_a_run(page, e
     ask(editor, "Which entries").get_by_role("button", name="Watch the run: Entry 3 of term 2").click()
     expect(page.locator(".demonstration [aria-current]")).to_contain_text("S2 wins term 5")
     page.get_by_role("link", name="Back to your logs").click()
-    expect(editor.get_by_label("Term of entry 2 of S1")).to_have_attribute("title", "safe")
-    expect(editor.get_by_label("Term of entry 3 of S1")).to_have_attribute("title", "can still be lost")
+    expect(editor.get_by_label("Term of S1's entry 2")).to_have_attribute("title", "safe")
+    expect(editor.get_by_label("Term of S1's entry 3")).to_have_attribute("title", "can still be lost")
 
 
 def test_an_edit_discards_the_answer_even_if_it_arrives_later(page, editor):
@@ -167,7 +167,7 @@ def test_a_stray_escape_keeps_the_draft(page, editor):
     page.keyboard.press("Escape")
     expect(Lab(page).logs).to_be_visible()
     page.keyboard.press("Enter")
-    expect(editor.get_by_label("Term of entry 3 of S1")).to_have_value("4")
+    expect(editor.get_by_label("Term of S1's entry 3")).to_have_value("4")
     expect(editor.get_by_role("status")).to_be_empty()
 
 

@@ -49,7 +49,7 @@ def test_a_near_miss_leads_to_the_strip_where_a_drag_reaches_the_goal(page, serv
     strip.expect_complete()
     expect(strip.handle).to_be_focused()
     expect(lab.headline).to_have_text("The client gets OK, and x = 7 survives.")
-    expect(strip.root.get_by_role("group", name="Raft’s rules").locator('[data-kind="harm"]')).to_have_count(0)
+    expect(strip.root.get_by_role("group", name="Raft's rules").locator('[data-kind="harm"]')).to_have_count(0)
     assert not violations_in_both_themes(page)
 
     strip.drag_to(strip.root.locator('[data-kind="harm"]').last)

@@ -76,10 +76,10 @@ def test_servers_entries_and_requests_offer_their_own_questions(page, server):
     lab.logs.get_by_role("gridcell").filter(has_text="x = 2").first.click()
     expect(question).to_have_text("Why is x = 2 not committed?")
     expect(moments).to_contain_text(re.compile("S5 was cut off.*S2 crashed.*S3 crashed", re.DOTALL))
-    lab.client.get_by_role("button", name="waits for S1").click()
+    lab.client.get_by_role("button", name="waiting for S1").click()
     expect(question).to_have_text("Why has “write x = 2” not been answered?")
     why.get_by_role("button", name="Why is x = 2 not committed?").click()
-    why.get_by_role("button", name="What if I had not? S3 crashed.").click()
+    why.get_by_role("button", name="What if I hadn't? S3 crashed.").click()
     expect(lab.headline).to_have_text("The client gets OK, and x = 2 survives.")
     expect(lab.situation).to_have_text("This is how the run ends without the crash.")
 
@@ -150,7 +150,7 @@ def test_the_projector_and_the_class_follow_the_presenters_question_and_moment(n
             expect(page.locator(".why-t")).to_contain_text("start an election?")
             expect(page.locator(".figure-note")).to_have_text("S1 crashed.")
         expect(hall.projector.locator(".why-t")).to_be_in_viewport()
-        why.get_by_role("button", name="What if I had not? S1 crashed.").click()
+        why.get_by_role("button", name="What if I hadn't? S1 crashed.").click()
         for page in hall.pages:
             expect(Lab(page).headline).to_contain_text("S1 still leads")
             expect(page.get_by_role("slider", name="Time of the crash")).to_be_in_viewport(ratio=1)
@@ -173,7 +173,7 @@ def test_a_violation_is_tried_with_rafts_rule_in_place_and_then_compared(page, s
     expect(why.locator(".why-rule h3").first).to_contain_text("voted for S3")
     end, s3_leads = lab.event(), lab.stage.get_by_role("button", name=re.compile("^S3, leader, term 2"))
 
-    why.get_by_role("button", name="Try it with Raft’s rule").press("Enter")
+    why.get_by_role("button", name="Try it with Raft's rule").press("Enter")
     again, skip = (why.get_by_role("button", name=name) for name in ("Play again", "Skip to the end"))
     again.wait_for()
     # The refusal and the button are shown only for a part of the replay.
@@ -213,7 +213,7 @@ def test_a_violation_stays_in_the_first_line_and_can_be_asked_about_after_it_is_
     expect(lab.headline).to_contain_text("S3 committed")
     page.get_by_role("button", name="Why is safety broken?").click()
     expect(lab.inspector.locator(".why-t")).to_have_text("Why did one term get two leaders?")
-    expect(lab.inspector.get_by_role("button", name="Try it with Raft’s rule")).to_be_visible()
+    expect(lab.inspector.get_by_role("button", name="Try it with Raft's rule")).to_be_visible()
 
 
 def test_why_beside_a_count_that_is_stuck_names_the_changed_rule(page, server):

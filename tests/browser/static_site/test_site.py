@@ -140,7 +140,7 @@ def test_a_scenario_is_completed_with_the_native_digest(page, host, lesson, tmp_
     if is_first:
         page.goto(f"{host.url}/challenge/{lesson.id}/{scenario.id}.html")
         ProblemPage.of_challenge(page, scenario.challenge).solve()
-        expect(page.locator(".work-offer")).to_contain_text("isn’t saved in a file yet")
+        expect(page.locator(".work-offer")).to_contain_text("isn't saved in a file yet")
     page.get_by_role("button", name="Save my work").click()
     page.get_by_label("Your name").fill("Ada")
     with page.expect_download() as download:
@@ -233,7 +233,7 @@ def test_a_challenge_is_won_and_its_rule_is_demonstrated(page, host):
     for move in moves.all():
         expect(move).to_have_attribute("aria-current", "step")
         move.click()
-    expect(rules.get_by_text("Goal reached. A confirmed write is gone.")).to_be_visible()
+    expect(rules.get_by_text("Goal reached. An acknowledged write is gone.")).to_be_visible()
     rules.get_by_role("button", name="Try the same moves against Raft").click()
     expect(lab.inspector.locator(".other-run")).to_contain_text("With Raft's rule")
     lab.top.get_by_role("button", name=re.compile("rule")).click()
@@ -241,7 +241,7 @@ def test_a_challenge_is_won_and_its_rule_is_demonstrated(page, host):
     rules.get_by_role("button", name="Watch it").first.click()
     expect(page.get_by_role("region", name="Show me").get_by_role("button", name="Pause")).to_be_visible()
     page.keyboard.press("End")
-    expect(page.locator(".demonstration")).to_contain_text("A confirmed write is gone")
+    expect(page.locator(".demonstration")).to_contain_text("An acknowledged write is gone")
 
 
 def test_why_is_answered_and_the_run_is_repeated_without_an_action(page, host):
@@ -249,7 +249,7 @@ def test_why_is_answered_and_the_run_is_repeated_without_an_action(page, host):
     for item in ("Crash", "Why?"):
         lab.server("S2").click()
         page.get_by_role("menuitem", name=item).first.click()
-    lab.inspector.get_by_role("button", name="What if I had not? S2 crashed.").click()
+    lab.inspector.get_by_role("button", name="What if I hadn't? S2 crashed.").click()
     expect(lab.situation).to_have_text("This is how the run ends without the crash.")
     expect(lab.headline).to_contain_text("wins the election for term 1.")
     expect(page.get_by_role("button", name="Play it")).to_be_enabled()
@@ -397,7 +397,7 @@ def test_one_visit_suffices_to_work_offline_and_a_new_build_spares_open_tabs(
         host.has_service_worker = True
         (home := context.new_page()).goto(f"{host.url}/")
         # The copy has some 800 files, and follows Python's start.
-        home.get_by_text("This site now works without a network").wait_for(timeout=0)
+        home.get_by_text("This site now works offline").wait_for(timeout=0)
 
         host.is_reachable = False
         lab = Lab(page := context.new_page()).open(f"{host.url}/{FIRST}")
@@ -462,10 +462,10 @@ def test_a_failed_download_is_reported_and_a_reload_works_even_with_storage_bloc
         context.route("**/*.data", lambda route: route.abort())
         page = context.new_page()
         page.goto(f"{host.url}/lab.html")
-        expect(page.locator(".python-status")).to_contain_text("could not be started")
+        expect(page.locator(".python-status")).to_contain_text("couldn't be started")
         context.unroute("**/*.data")
         page.reload()
-        expect(page.locator(".python-status")).to_contain_text("does not let the lab save", timeout=START_MS)
+        expect(page.locator(".python-status")).to_contain_text("doesn't let the lab save", timeout=START_MS)
         lab = Lab(page)
         lab.play.click()
         assert lab.leader()

@@ -166,7 +166,9 @@ def test_a_forgotten_vote_is_shown_in_the_lab_beside_figure_2(editor):
     expect(editor.failure.locator("dl").first).to_be_in_viewport(ratio=1)
     expect(editor.lab.locator(".played .differs > *")).to_have_text(["votedFor", "none", "S1"])
     editor.write(STARTER)
-    expect(editor.page.locator(".own-status")).to_have_text("Stopped at the first failure. The code has changed since.")
+    expect(editor.page.locator(".own-status")).to_have_text(
+        "Stopped at the first failure. The code has changed since then."
+    )
 
     editor.page.get_by_role("button", name="Play", exact=True).click()
     expect(editor.page.frame_locator("#cluster iframe").locator(".node")).to_have_count(5, timeout=START_MS)

@@ -1,6 +1,7 @@
 // The widget for one log entry, which is clicked in the picture.
 
 import { html } from "../../page/html.js";
+import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { choiceInput } from "../../views/answers/option.js";
 import { radioFor, selection } from "./option.js";
@@ -39,7 +40,7 @@ export function drawEntry({ lengths }, context) {
   function entry(server, index, term) {
     if (index > (lengths[server] ?? 0)) return null;
     const radio = radioFor(context, { server, index }, (other) => other?.server === server && other.index === index);
-    const spoken = `${describe({ server, index })}, ${t("term {term}", { term })}`;
+    const spoken = clauses([describe({ server, index }), t("term {term}", { term })]);
     return html`
       <span class="entry-pick" data-outcome="${radio.outcome}" @keydown="${moveVertically({ server, index })}">
         ${choiceInput({ ...radio, value: `${server}:${index}`, spoken })}${outcomeTag(radio.outcome)}

@@ -2,6 +2,7 @@
 
 import { html } from "../../page/html.js";
 import { button } from "../../page/buttons.js";
+import { enumeration } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { toggled } from "../../views/answers/option.js";
 import { fieldOption } from "./option.js";
@@ -26,7 +27,7 @@ export function drawPlan({ actions, servers, limit }, context) {
   const { action, voters } = state;
   const full = steps.length >= limit && t("The plan is full. Delete a step to add another.");
   const describe = (/** @type {Step} */ step) =>
-    `${actions.find(({ verb }) => verb === step.verb)?.label}: ${step.servers.join(", ")}`;
+    `${actions.find(({ verb }) => verb === step.verb)?.label}: ${enumeration(step.servers)}`;
 
   /**
    * @param {Partial<typeof state>} changes

@@ -2,6 +2,7 @@
 
 import { html } from "../../page/html.js";
 import { button } from "../../page/buttons.js";
+import { enumeration } from "../../words/punctuation.js";
 import { t, tc } from "../../words/translate.js";
 import { toggled } from "../../views/answers/option.js";
 import { outcomeTag } from "./outcome.js";
@@ -54,10 +55,10 @@ const FORMATS = {
   voted_for: ({ state }) => state.voted_for ?? tc("server card", "none"),
   log: ({ state }) => formatLog(state.log),
   commit_index: ({ state }) => String(state.commit_index),
-  votes: ({ state }) => state.votes.join(", ") || tc("server card", "none"),
+  votes: ({ state }) => enumeration(state.votes) || tc("server card", "none"),
   match_index: ({ state }) => Object.entries(state.match_index).map(([peer, index]) => `${peer}=${index}`).join(" "),
   saved: ({ saved }) =>
-    SAVABLE.filter((name) => saved.includes(name)).map((name) => LABELS[name]).join(", ") ||
+    enumeration(SAVABLE.filter((name) => saved.includes(name)).map((name) => LABELS[name])) ||
     tc("server card", "nothing"),
   message: ({ message }) => formatMessage(message),
 };

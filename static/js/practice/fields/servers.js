@@ -1,5 +1,6 @@
 // The widget for a set of servers, or of a table's rows. They are clicked in the picture, or in a list if the picture has no free place for them.
 
+import { enumeration } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { toggled } from "../../views/answers/option.js";
 import { fieldOption, optionRow, selection } from "./option.js";
@@ -33,6 +34,6 @@ export function drawServers({ kind, label, options, minimum }, context) {
   const server = (/** @type {string} */ name) =>
     options.includes(name) && fieldOption({ ...checkbox(name), spoken: `${name}: ${label}` }, null, "server-pick");
   const none = kind === "rows" ? t("No row is selected.") : t("No server is selected.");
-  const view = selection(context, chosen.join(", "), none);
+  const view = selection(context, enumeration(chosen), none);
   return { view, controls: { server }, answer, focus: ".server-pick input" };
 }

@@ -26,7 +26,7 @@ function showCompletion() {
   if (state === "done") return void render(t("This scenario is done."), status);
   const first = needsChallenge
     ? t("Solve one problem to complete this scenario. If you get it wrong, you get another.")
-    : t("You have solved the problem.");
+    : t("You've solved the problem.");
   const missing = state === "seen"
     ? skipped > 0 &&
       t("You also need to replay the scenario and answer {skipped:skipped question|skipped questions}.", { skipped })
@@ -40,7 +40,7 @@ function missingForPoints() {
   const right = attempts.filter(({ correct }) => correct).length;
   if (!status || attempts[0]?.correct !== false || attempts.length >= tries || right >= needed) return null;
   const says = t(
-    "If you hand in your work, full points now take {needed:right answer|right answers} in your first {tries} problems. You have {right}.",
+    "If you hand in your work, full credit now requires {needed:right answer|right answers} in your first {tries} problems. You have {right}.",
     { needed, tries, right },
   );
   return html`<p class="muted points-note">${says}</p>`;
@@ -57,7 +57,7 @@ function nextLinks(_key, correct) {
   const { state, needsChallenge } = completion(readProgress(), scenarioId, true);
   const isSolved = correct && !needsChallenge;
   return html`
-    ${isSolved && achievement(state === "done" ? t("This scenario is done.") : t("You have solved the problem."))}
+    ${isSolved && achievement(state === "done" ? t("This scenario is done.") : t("You've solved the problem."))}
     ${isSolved && onward && nextLink(onward.href, onward.textContent)}
     ${linkButton(t("Try another problem"), `?${query}`, { look: !isSolved && "primary", "data-does": "another" })}
     ${missingForPoints()}
@@ -73,12 +73,12 @@ await loadAttempt(container, {
   topic,
   onOpen({ isSaved, isIgnored, isHinted }) {
     note.textContent = !isSaved
-      ? t("This browser cannot save your progress.")
+      ? t("This browser can't save your progress.")
       : isHinted
-      ? t("You have seen a hint, so this problem does not count. The next one will.")
+      ? t("You've seen a hint, so this problem doesn't count. The next one will.")
       : isIgnored
       ? t(
-        "This problem does not count, because it comes from a link, or you have seen a hint or its answer. The next one will.",
+        "This problem doesn't count because you opened it from a link or saw a hint or its answer. The next one will count.",
       )
       : "";
   },

@@ -3,6 +3,7 @@
 import { html, icon, mount, render } from "../../page/html.js";
 import { button } from "../../page/buttons.js";
 import { ApiError, ask } from "../../api/client.js";
+import { withSemicolons } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { createForm } from "../form.js";
 import { drawHint } from "../hints.js";
@@ -79,7 +80,7 @@ export function createHelp(type, level, topic = "") {
     const onward = position === steps.length - 1 ? t("Back to my problem") : t("Next step");
     const rule = scenario && t("Learn the rule in “{title}”", { title: scenario.title });
     draw(html`
-      <h2>${t("Another problem, solved: step {step} of {steps}", { step: position + 1, steps: steps.length })}</h2>
+      <h2>${t("A similar problem, solved: step {step} of {steps}", { step: position + 1, steps: steps.length })}</h2>
       <div class="problem">
         <div class="problem-part">
           <div class="problem-part"><p class="problem-question">${part.question}</p>${form.view()}</div>
@@ -104,5 +105,5 @@ export function createHelp(type, level, topic = "") {
 const drawSolution = ({ explanation, solution_text }) =>
   html`
     <p><b>${t("The rest")}</b>${" "}${explanation.join(" ")}</p>
-    <p><b>${t("Right answer: {answer}", { answer: Object.values(solution_text).join("; ") })}</b></p>
+    <p><b>${t("Right answer: {answer}", { answer: withSemicolons(Object.values(solution_text)) })}</b></p>
   `;

@@ -21,12 +21,12 @@ import { showInLab } from "../show_me.js";
 /** @type {Record<string, [string, string]>} */
 const IDENTITY_ERRORS = {
   not_a_student: [
-    t("This browser does not know who you are"),
-    t("Open the link that your instructor gave you, or your personal link."),
+    t("This browser doesn't know who you are"),
+    t("Open your personal link or the link your instructor gave you."),
   ],
   not_identified: [
-    t("This browser does not know who you are"),
-    t("Open the link that your instructor gave you, or your personal link."),
+    t("This browser doesn't know who you are"),
+    t("Open your personal link or the link your instructor gave you."),
   ],
 };
 
@@ -83,7 +83,7 @@ function show(content) {
 function closedNotice({ open, closes }, unanswered) {
   const sentences = [
     closes !== null && t("It closed {date}.", { date: shownDeadline(closes) }),
-    unanswered && t("You submitted no answer to “{title}”.", { title: unanswered }),
+    unanswered && t("You didn't submit an answer to “{title}”.", { title: unanswered }),
     t("You can review your answers."),
   ];
   const text = html`<b>${t("This assignment is closed.")}</b><span>${sentences.filter(Boolean).join(" ")}</span>`;
@@ -106,13 +106,13 @@ function showList(set, unanswered) {
     })
     : `${describePoints({ earned: sum((each) => each.earned ?? 0), points: sum((each) => each.points) })}.`;
   const rule = exercises.some((each) => each.window > 0)
-    ? t("Each answer is saved right away. Wrong answers cost no points, so keep trying until you master each level.")
+    ? t("Each answer is saved right away. Wrong answers don't cost points, so keep trying until you master each level.")
     : t("Each answer is saved right away, and your first answer to each problem counts.");
   const facts = [
     standing,
-    open && t("Your problems are different from everybody else's."),
+    open && t("Your problems are different from everyone else's."),
     open && rule,
-    isHeld && t("You will see the results when the quiz closes."),
+    isHeld && t("You'll see the results when the quiz closes."),
   ];
   document.title = `${title} | Orbital Raft`;
   const rows = exercises.map((each) => html`<li>${drawExercise(page, each, titleOf(set, each))}</li>`);
@@ -165,7 +165,7 @@ async function showProblem(set, id, number) {
   function draw() {
     const says = [
       describeRule(exercise()),
-      isHeld && t("You will see the results when the quiz closes."),
+      isHeld && t("You'll see the results when the quiz closes."),
       describePoints(exercise()),
     ].filter(Boolean).join(" ");
     show(html`
@@ -180,16 +180,16 @@ async function showProblem(set, id, number) {
       ${container}
       <div class="problem-actions">${isHeld && exercise().next === null && onward(set, exercise())}</div>
       <footer class="solving-foot">
-        ${linkButton(t("All problems of this assignment"), overviewOf(set), { look: "ghost", icon: "chevl" })}
+        ${linkButton(t("All problems in this assignment"), overviewOf(set), { look: "ghost", icon: "chevl" })}
       </footer>
     `);
   }
 
   function footer() {
     const { next, earned, points, tries } = exercise();
-    const over = t("There are no more problems of this type. You keep the points that you earned.");
+    const over = t("There are no more problems of this type. You keep the points you earned.");
     const ending = earned === points
-      ? achievement(t("You have completed this type of problem."))
+      ? achievement(t("You've completed this type of problem."))
       : html`<p class="graded-over">${over}</p>`;
     return html`${next === null && set.open && tries > 1 && ending}${onward(set, exercise())}`;
   }

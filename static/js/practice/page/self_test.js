@@ -64,7 +64,7 @@ async function showProblem(item) {
   );
   const seed = item.seed = problem.seed;
   const judge = (/** @type {Answer[]} */ answers) => ask("POST", `/practice/${type}/answers`, { level, seed, answers });
-  const label = test.position + 1 < test.items.length ? t("Next problem") : t("Show what to revise");
+  const label = test.position + 1 < test.items.length ? t("Next problem") : t("Show what to review");
   mounted = mountProblem(container, problem, {
     results: await restoreResults(item.answers, problem, judge),
     async submit(answers) {
@@ -96,7 +96,7 @@ function drawRevision({ type, level, result }) {
     html`<a href="${ruleUrl(scenario)}">${t("Review the rule in “{title}”", { title: scenario.title })}</a>`;
   const title = describeChoice(syllabus, { type, level });
   const href = problemUrl({ type, level, misconception: result?.misconception?.name });
-  const link = linkButton(t("Practise"), href, { "aria-label": t("Practise {choice}", { choice: title }) });
+  const link = linkButton(t("Practice"), href, { "aria-label": t("Practice {choice}", { choice: title }) });
   return html`<li><div><h3>${title}</h3><p>${says}${" "}${rule}</p></div>${link}</li>`;
 }
 
@@ -104,7 +104,7 @@ function showSummary() {
   const missed = test.items.filter(({ result }) => !result?.correct);
   const total = test.items.length;
   const score = t("You solved {count} of {total} problems.", { count: total - missed.length, total });
-  const advice = missed.length ? t("Revise these:") : t("There is nothing to revise.");
+  const advice = missed.length ? t("Review these:") : t("There's nothing to review.");
   container.replaceChildren(mount(html`
     <div class="test-summary">
       <h2 class="test-title" tabindex="-1">${score}${" "}${advice}</h2>

@@ -36,13 +36,13 @@ function showLevel() {
 /** @param {{needed: number, window: number}} rule */
 const describeRule = ({ needed, window }) =>
   needed === window
-    ? t("Get {needed} in a row right to master this level.", { needed })
+    ? t("Get {needed} right in a row to master this level.", { needed })
     : t("Get {needed} of your last {window} right to master this level.", { needed, window });
 
 function showMastery() {
   const { attempts } = readPractice();
   const now = levelProgress(attempts, type, level);
-  const says = now.mastered ? t("You have mastered this level.") : describeRule(now);
+  const says = now.mastered ? t("You've mastered this level.") : describeRule(now);
   const spoken = t("{correct} of the {needed} correct answers needed", { correct: now.correct, needed: now.needed });
   render(html`${drawResults(now)}<span>${says}${" "}<span class="vh">${spoken}</span></span>`, byId("standing"));
   showStandings(attempts, syllabus);
@@ -63,7 +63,7 @@ function nextLinks(key) {
   const justMastered = isLast && wasMastered(attempts.length) && !wasMastered(attempts.length - 1);
   const label = isSame ? t("Next problem") : t("Continue with {choice}", { choice: describeChoice(syllabus, next) });
   return html`
-    ${justMastered && achievement(t("You have mastered level {level}.", { level }))}
+    ${justMastered && achievement(t("You've mastered level {level}.", { level }))}
     ${nextLink(problemUrl(next), label)}
     ${!isSame && linkButton(t("Another one like this"), problemUrl(here))}
   `;
@@ -85,12 +85,12 @@ await loadAttempt(container, {
   level,
   onOpen({ isSaved, isIgnored, isHinted }) {
     byId("note").textContent = !isSaved
-      ? t("This browser cannot save your progress.")
+      ? t("This browser can't save your progress.")
       : isHinted
-      ? t("You have seen a hint, so this problem does not count. The next one will.")
+      ? t("You've seen a hint, so this problem doesn't count. The next one will.")
       : isIgnored
       ? t(
-        "This problem does not count towards mastery, because it comes from a link, or you have seen a hint or its answer.",
+        "This problem doesn't count toward mastery because you opened it from a link or saw a hint or its answer.",
       )
       : "";
     byId("share").hidden = false;

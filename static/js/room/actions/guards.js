@@ -16,8 +16,8 @@ export function mayAct(lab, at) {
   if (lab.uiState.role === "control") return true;
   lab.notify({
     says: lab.uiState.recorded
-      ? t("This is a trace of a run. You can explore it, but not change it.")
-      : lab.uiState.inAssignment?.whyNot || t("You are watching this room. Only its owner can act in it."),
+      ? t("This is a trace of a run. You can explore it but not change it.")
+      : lab.uiState.inAssignment?.whyNot || t("You're watching this room. Only its owner can make changes."),
     ...(at && { at }),
   });
   return false;
@@ -32,7 +32,7 @@ export function mayAdvance(lab) {
   if (uiState.recorded) lab.notify({ says: t("The trace ends here.") });
   if (uiState.recorded || !mayAct(lab)) return false;
   const asked = openQuestion(uiState, playhead.branch);
-  if (asked) lab.notify({ says: t("Answer the question first, or skip it. Then time goes on.") });
+  if (asked) lab.notify({ says: t("Answer the question first, or skip it. Then the run continues.") });
   return !asked;
 }
 
@@ -40,8 +40,8 @@ export function mayAdvance(lab) {
 export const notifyUnavailable = (lab) =>
   lab.notify({
     says: lab.uiState.recorded
-      ? t("This is a trace of a run. You can explore it, but not change it.")
-      : t("You are offline. This needs a connection."),
+      ? t("This is a trace of a run. You can explore it but not change it.")
+      : t("You're offline. This needs a connection."),
   });
 
 /**

@@ -32,7 +32,7 @@ export function act(lab, { text, step: id, id: done, isOnce }) {
   const atEdge = position === null || text.startsWith("play");
   // An open question does not block actions in the past, which fork a new branch.
   if (atEdge && openQuestion(uiState, playhead.branch)) {
-    return lab.notify({ says: t("Answer the question first, or skip it. Then time goes on.") });
+    return lab.notify({ says: t("Answer the question first, or skip it. Then the run continues.") });
   }
   if (atEdge) playhead.toEdge();
   else seek(lab, position);

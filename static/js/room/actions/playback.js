@@ -93,7 +93,7 @@ export function play(lab) {
   if (!mayAct(lab)) return;
   const open = openQuestion(uiState, playhead.branch);
   if (open && isAheadOfWhatIf(uiState, open)) ask(lab, { type: "skip_question", question: open.id });
-  else if (open) return lab.notify({ says: t("Answer the question first, or skip it. Then time goes on.") });
+  else if (open) return lab.notify({ says: t("Answer the question first, or skip it. Then the run continues.") });
   uiState.pace = { ...uiState.pace, playing: true };
   sendOrNotify(lab, { type: "play", ...speedFields(lab), starts: true });
 }

@@ -47,8 +47,8 @@ function python(value) {
  */
 function describe({ start, timer, receive, request, snapshot, change }) {
   if (start) return [t("The server starts"), { servers: start.servers, disk: start.disk }];
-  if (timer !== undefined) return [t("The {timer} timer runs out", { timer }), {}];
-  if (request !== undefined) return [t("A client’s request"), { command: request }];
+  if (timer !== undefined) return [t("The {timer} timer expires", { timer }), {}];
+  if (request !== undefined) return [t("A client's request"), { command: request }];
   if (snapshot) return [t("A snapshot to store"), snapshot];
   if (change) return [t("A change of membership"), { servers: change }];
   const { type, ...fields } = receive.message;
@@ -236,14 +236,14 @@ function stepper({ lines }, cursor, { moveTo }) {
  * @param {State} state
  */
 function remark({ view, isWaiting, isEdited }) {
-  if (isWaiting) return t("The debugger waits for the tests. Press Stop to use it now.");
+  if (isWaiting) return t("The debugger is waiting for the tests to finish. Press Stop to use it now.");
   if (!view) return "";
   const { server, trace } = view;
-  if (!server) return t("No code ran in this step. Step on in the timeline, or choose a server.");
-  if (!trace) return t("{server} is not running.", { server });
+  if (!server) return t("No code ran in this step. Step forward in the timeline, or choose a server.");
+  if (!trace) return t("{server} isn't running.", { server });
   if (view.differs) {
     return t(
-      "Given the same inputs again, your code did something else. Does it use global variables or random numbers?",
+      "Given the same inputs again, your code behaved differently. Does it use global variables or random numbers?",
     );
   }
   if (trace.is_cut) return t("The handler ran for too long to show all its lines.");

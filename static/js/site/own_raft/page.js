@@ -49,7 +49,7 @@ let [check, check_s] = ["", 0];
 
 function startSandbox() {
   const started = site.python = new Sandbox(site.pythonFolder, () => {
-    stop(t("Your code was stopped, because it did not answer. Is there an endless loop?"));
+    stop(t("Your code was stopped because it didn't respond. Is there an infinite loop?"));
   });
   showLoading(started);
   return started;
@@ -156,7 +156,7 @@ function test(stops = true) {
       if (entries.length === 0) [earlier, last] = [[], null];
       const passed = states.filter((state) => state === "passed").length;
       setActivity("idle", t("{passed} of {count:stage|stages} passed.", { passed, count: states.length }));
-    } else stop(t("The tests could not finish. Your code is unchanged."));
+    } else stop(t("The tests couldn't finish. Your code is unchanged."));
   });
 }
 
@@ -179,7 +179,9 @@ function play(from) {
   begin(
     "playing",
     from
-      ? t("The failed schedule with your current code, paused just before it went wrong. Step or play on.")
+      ? t(
+        "The failed schedule with your current code, paused just before it went wrong. Step forward or play.",
+      )
       : t("Your code runs these servers. Click one to crash it, or drag it away."),
   );
   const source = ran;
@@ -197,7 +199,7 @@ function play(from) {
     } else if (event.type === "printed") {
       printed.textContent = `${printed.textContent}${event.lines.join("\n")}\n`.slice(-MAX_PRINTED_CHARACTERS);
       printed.scrollTop = printed.scrollHeight;
-    } else stop(t("The cluster could not be started."));
+    } else stop(t("The cluster couldn't be started."));
   });
 }
 
@@ -208,7 +210,7 @@ setInterval(() => {
 editor.addEventListener("edit", () => {
   // Replacing the worker now has it ready for the next test.
   if (activity === "testing") stop(t("Stopped."));
-  if (ran) byId("progress").textContent = editor.value === ran ? "" : t("The code has changed since.");
+  if (ran) byId("progress").textContent = editor.value === ran ? "" : t("The code has changed since then.");
 });
 byId("test").addEventListener("click", () => test());
 byId("test-all").addEventListener("click", () => test(false));

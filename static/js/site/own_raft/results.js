@@ -177,7 +177,7 @@ export class FailureEntry {
   #draw() {
     const { stage, heading, waits, figure_2, rule, script, printed, recording } = this.failure;
     const play = () => this.playOn(this.#lab?.timeOf(this.#steps[0].position ?? this.#lab.last) ?? 0);
-    const help = t("Run this schedule with your current code, and stop just before it went wrong");
+    const help = t("Run this schedule with your current code and stop just before it went wrong");
     const steps = this.#steps.map((step) => {
       const options = { look: "sm", "aria-current": this.#position === (step.position ?? this.#lab?.last) && "step" };
       return html`

@@ -66,8 +66,8 @@ function save() {
 /** @param {string} text */
 function replaceCode(text) {
   if (editor.value !== starter && editor.value !== text) {
-    if (!confirm(t("Replace your code? It stays in the list “Earlier code”."))) return;
-    const unsaved = t("This browser cannot keep your code, so a reload would lose it. Replace it anyway?");
+    if (!confirm(t("Replace your code? It stays in the “Earlier code” list."))) return;
+    const unsaved = t("This browser can't keep your code, so a reload would lose it. Replace it anyway?");
     if (!earlier.keep(editor.value) && !confirm(unsaved)) return;
   }
   showFile("source");
@@ -102,5 +102,5 @@ upload.addEventListener("change", async () => {
   upload.value = "";
   if (text !== null) replaceCode(text);
   else if (file?.size > MAX_FILE_BYTES) alert(largerThan(MAX_FILE_BYTES));
-  else alert(t("This file is not Python code in UTF-8."));
+  else alert(t("This file isn't UTF-8 Python code."));
 });

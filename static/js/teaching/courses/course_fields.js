@@ -37,7 +37,7 @@ export const courseValues = ({ title, ends, asks, time_zone }) => ({
  */
 function zoneChoices(current) {
   const names = new Set([...Intl.supportedValuesOf("timeZone"), "UTC", zoneName(""), current]);
-  return [...names].sort().map((name) => [name, name.replaceAll("_", " ") || t("None: each browser's own")]);
+  return [...names].sort().map((name) => [name, name.replaceAll("_", " ") || t("None: use each browser's own")]);
 }
 
 /** @param {CourseState} state */
@@ -54,7 +54,7 @@ export const titleField = (state) =>
  * @param {{zoneHint: string, mayChangeEnd?: boolean, onZoneChange?: () => unknown}} options
  */
 export function settingFields(state, { zoneHint, mayChangeEnd = true, onZoneChange }) {
-  const hint = t("Grades are kept for a while after it.");
+  const hint = t("Grades are kept for a while after this date.");
   return fieldRow(
     mayChangeEnd && field(t("Last day"), state, "ends", { type: "date", required: true, hint }),
     field(t("Time zone"), state, "time_zone", {

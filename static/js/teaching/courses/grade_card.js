@@ -68,9 +68,9 @@ export const remarksOn = (cell, possible) =>
  */
 export function describeLateWork({ due, closes, late_per_day }) {
   if (due === null) return "";
-  if (closes !== null && closes <= due) return t("Late work is not accepted.");
+  if (closes !== null && closes <= due) return t("Late work isn't accepted.");
   const points = late_per_day > 0
-    ? t("Late work loses {percent}% of its points for each day.", { percent: count(late_per_day) })
+    ? t("Late work loses {percent}% of its points per day.", { percent: count(late_per_day) })
     : t("Late work gets full points.");
   return closes === null
     ? points
@@ -83,21 +83,21 @@ export function describeLateWork({ due, closes, late_per_day }) {
  */
 export function explainNoPoints({ kind, state, possible, weights }) {
   if (kind !== "lecture" || state === "scheduled" || possible > 0) return "";
-  return weights.questions === 0 ? t("This lecture has no points, because its questions have the weight 0.") : t(
-    "This lecture has no points so far. They come from graded problems, and from lesson questions that the class voted on and the run decided. Votes on a rule or a design, and the presenter's own questions, earn none.",
+  return weights.questions === 0 ? t("This lecture has no points because its questions have a weight of 0.") : t(
+    "This lecture has no points so far. Points come from graded problems and from lesson questions that the class voted on and the run settled. Votes on a rule or design don't earn points, and neither do the presenter's own questions.",
   );
 }
 
 /** @param {AssignmentDocument} assignment */
 function describeSource({ kind, weights, problem_share: percent }) {
-  if (kind === "lecture" && weights.questions === 0) return t("Right answers earn no points.");
+  if (kind === "lecture" && weights.questions === 0) return t("Right answers don't earn points.");
   if (kind === "lecture" && !weights.asked_only) {
-    return t("The points come from all questions of the scenarios that were opened.");
+    return t("The points come from all the questions in the scenarios that were opened.");
   }
   if (kind !== "homework") return SOURCES[kind];
   if (!percent) return t("The points come from the lesson's scenarios.");
   if (percent === 100) return t("The points come from generated problems.");
-  return t("Generated problems give {percent}% of the points, and the lesson's scenarios the rest.", {
+  return t("Generated problems make up {percent}% of the points, and the lesson's scenarios make up the rest.", {
     percent: count(percent),
   });
 }
@@ -109,9 +109,9 @@ function describeSource({ kind, weights, problem_share: percent }) {
 export function describeWeights(assignment) {
   const { weights } = assignment;
   const each = assignment.problem_share === 100 ? [] : [
-    weights.questions > 0 && t("Each right answer has the weight {n}.", { n: shownPoints(weights.questions) }),
-    weights.goals > 0 && t("Each goal has the weight {n}.", { n: shownPoints(weights.goals) }),
-    weights.participation > 0 && t("Participation has the weight {n}.", { n: shownPoints(weights.participation) }),
+    weights.questions > 0 && t("Each right answer has a weight of {n}.", { n: shownPoints(weights.questions) }),
+    weights.goals > 0 && t("Each goal has a weight of {n}.", { n: shownPoints(weights.goals) }),
+    weights.participation > 0 && t("Participation has a weight of {n}.", { n: shownPoints(weights.participation) }),
   ];
   return [explainNoPoints(assignment) || describeSource(assignment), ...each, describeLateWork(assignment)].filter(
     Boolean,
@@ -225,7 +225,7 @@ function score({ points, possible, status, withheld, excuse, in_progress }) {
  * @param {Grade} grade
  */
 function lastWork({ assignment: { kind }, submitted_at, awaits_hand_in }) {
-  if (awaits_hand_in) return t("has work that is not handed in");
+  if (awaits_hand_in) return t("has work that hasn't been handed in");
   if (submitted_at === null || kind === "lecture" || kind === "quiz") return null;
   const date = shownDate(submitted_at);
   return kind === "practice" ? t("Last answer {date}", { date }) : t("Submitted {date}", { date });
@@ -252,7 +252,7 @@ function facts(grade) {
     t("Closes {date}", { date: shownDeadline(Math.max(assignment.closes, extension?.due ?? 0)) }),
     state === "open" && due !== null && assignment.closes === assignment.due && t("no late work"),
     lastWork(grade),
-    grade.in_progress && assignment.kind === "practice" && t("keep trying: wrong answers cost no points"),
+    grade.in_progress && assignment.kind === "practice" && t("keep trying: wrong answers don't cost points"),
     answered && !isUnfinished(grade) && describeAnswered(answered),
     ...remarksOn(grade, grade.possible),
   ];
@@ -272,7 +272,7 @@ function staffNotes({ extension, correction, excuse, computed }) {
       ? t("{name} entered this score.", { name: correction.by })
       : t("{name} corrected the score, which was {points}.", { name: correction.by, points: shownPoints(computed) }));
   if (excuse) {
-    return note(t("{name} excused this assignment, so it does not count.", { name: excuse.by }), excuse.reason);
+    return note(t("{name} excused this assignment, so it doesn't count.", { name: excuse.by }), excuse.reason);
   }
   const extended = extension &&
     t("{name} extended the due date to {date}.", { name: extension.by, date: shownDeadline(extension.due) });

@@ -23,18 +23,18 @@ export const KIND_LABELS = {
   project: t("Project"),
 };
 
-export const IDENTITY_OPTIONS = { name: t("their name"), id: t("their student ID"), email: t("their e-mail address") };
+export const IDENTITY_OPTIONS = { name: t("their name"), id: t("their student ID"), email: t("their email address") };
 
 /** @type {Record<string, string>} */
 export const STAFF_ROLES = { owner: t("Owner"), assistant: t("Assistant") };
 
-export const IDENTIFIER_LABELS = { sis_id: t("Student ID"), login: t("Login"), email: t("E-mail address") };
+export const IDENTIFIER_LABELS = { sis_id: t("Student ID"), login: t("Login"), email: t("Email address") };
 
 /** @type {Record<string, string>} */
 export const KIND_SUMMARIES = {
   lecture: t("You present, and the class votes on questions."),
-  homework: t("A lesson, and the generated problems that go with it."),
-  practice: t("Students try until they master the levels you choose."),
-  quiz: t("One attempt at each problem. Feedback after it closes."),
+  homework: t("A lesson and the generated problems that go with it."),
+  practice: t("Students keep trying until they master the levels you choose."),
+  quiz: t("One attempt per problem. Feedback appears after it closes."),
   project: t("Students write their own Raft and pass its test stages."),
 };

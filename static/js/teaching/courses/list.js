@@ -59,7 +59,10 @@ function creationForm(hasKey, courses) {
           placeholder: defaultOwner,
           hint: t("Students see it in lectures and next to your comments."),
         }),
-        settingFields(state, { zoneHint: t("You enter all dates in it."), onZoneChange: schedule.followZone }),
+        settingFields(state, {
+          zoneHint: t("All dates use this time zone."),
+          onZoneChange: schedule.followZone,
+        }),
       ),
       !hasKey && field(t("Instructor key"), state, "key", KEY_INPUT),
     ],
@@ -103,9 +106,9 @@ async function show() {
   try {
     const { courses, may_create } = /** @type {CourseList} */ (await ask("GET", "/courses"));
     const list = courses.length > 0 ? courseLinks(courses) : muted(
-      may_create
-        ? t("This server has no courses yet.")
-        : t("This browser is not in any course. Open the link that your instructor gave you, or your personal link."),
+      may_create ? t("This server has no courses yet.") : t(
+        "This browser isn't signed in to any course. Open your personal link or the link your instructor gave you.",
+      ),
     );
     render(html`<h2>${t("Your courses")}</h2>${list}${!may_create && keyForm()}`, byId("my-courses"));
     // Students and assistants come here only to find their courses.

@@ -16,13 +16,13 @@ import { t } from "../../words/translate.js";
  */
 const COURSE_ERRORS = {
   unknown_course: [t("There is no such course"), t("Check the link. The course may have been deleted.")],
-  not_listed: [t("This is not on the roster"), t("Check it for typos.")],
+  not_listed: [t("This isn't on the roster"), t("Check it for typos.")],
   identity_taken: [
     t("Someone is already working under this name"),
-    t("If it is you, open your personal link, or ask your instructor for a new one."),
+    t("If that's you, open your personal link or ask your instructor for a new one."),
   ],
   too_many_tries: [t("Too many attempts"), t("Wait a minute and try again, or open your personal link.")],
-  bad_ticket: [t("This link does not work"), t("Ask your instructor for another one.")],
+  bad_ticket: [t("This link doesn't work"), t("Ask your instructor for another one.")],
 };
 
 const POLL_MS = 1_500;

@@ -126,7 +126,7 @@ function dateWarning({ entry, date, isIncluded }, firstDay, zone) {
   const chosen = wallTimeIn(date);
   if (chosen === null || !isIncluded) return null;
   const isOverdue = fromWallTime(chosen, zone) * 1000 < Date.now() && entry.kind !== "lecture";
-  if (isOverdue) return t("This date has passed, so everyone will be missing.");
+  if (isOverdue) return t("This date has passed, so everyone's work will be marked missing.");
   return date < firstDay && t("This is before the first day.");
 }
 
@@ -180,9 +180,10 @@ function summarize(rows) {
     n: rows.length,
     points: t("{n:point|points}", { n: Math.round(points * 100) / 100 }),
   });
-  const work = t("Besides the lectures, expect {time} of work for each student. No students have been timed.", {
-    time: describeHours(hours),
-  });
+  const work = t(
+    "Besides the lectures, expect {time} of work per student. No real students were timed.",
+    { time: describeHours(hours) },
+  );
   return hours > 0 ? `${size} ${work}` : size;
 }
 
@@ -274,7 +275,7 @@ export function createSchedule(plans, courses, copied, zone, onLoad) {
       </div>
     `;
   }
-  const hint = t("The dates move with it, except those that you have changed.");
+  const hint = t("The other dates move with it, except the ones you've changed.");
   return {
     followZone: () => isZoneAssumed && reload(),
     fields: () => [

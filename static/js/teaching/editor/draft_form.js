@@ -25,7 +25,7 @@ import {
 const REMOVE_STEP_DIALOG = {
   title: t("Remove this step?"),
   text: t(
-    "Its text, goals, question and figure are deleted. Its buttons move to a neighbouring step, unless it is the last and follows a figure.",
+    "Its text, goals, question and figure will be deleted. Its buttons move to a neighboring step, unless it's the last step and follows a figure.",
   ),
   submit: t("Remove"),
 };
@@ -193,6 +193,6 @@ export function fileFields(editing, { files }) {
     const rows = Math.min(20, files[path].split("\n").length + 1);
     return textField(editing, "files.", files, path, path, { isCode: true, rows, maxlength: null });
   });
-  const says = t("The form cannot show everything in this lesson, so you edit its files as they are.");
+  const says = t("The form can't show everything in this lesson, so you edit its files directly.");
   return html`<p class="course-notes">${says}</p>${fields}`;
 }

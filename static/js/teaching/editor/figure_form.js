@@ -43,7 +43,7 @@ function addNote(editing, { steps }, number, target) {
   const { notes } = steps[number].figure ??= { notes: [], conclusion: "" };
   let at = notes.findIndex((note) => note.target === target);
   if (at < 0 && notes.length < MAX_NOTES) at = notes.push({ target, text: "" }) - 1;
-  if (at < 0) say(t("A figure has at most two notes. Change or remove one."));
+  if (at < 0) say(t("A figure can have at most two notes. Change or remove one."));
   editing.structureChanged(`steps.${number}.figure.notes.${Math.max(0, at)}.text`);
 }
 
@@ -58,14 +58,16 @@ export function addNoteAt(editing, draft, vm) {
   const actions = vm.steps.filter(({ position, cause }) => position <= vm.position && cause.kind === "intervention");
   const moment = findMoment(shown, actions.map(({ time_us }) => time_us), vm.time_us);
   if (!moment || vm.unexpected?.length) {
-    return say(t("A note needs a moment that the step's buttons lead to. Start over, and press only those."));
+    return say(
+      t("A note must be at a moment the step's buttons lead to. Start over and press only them."),
+    );
   }
   const [{ number }, count] = [moment, draft.steps.length];
   const moves = vm.position !== editing.review.steps[number]?.position;
   const add = () => {
     if (moves && !endStepAt(draft.steps, moment)) return say(t("There is no room for the rest of this step."));
     if (moves && (number + 1 < count || draft.steps.length > count)) {
-      say(t("Step {n} now ends at this moment, and the next step goes on from there.", { n: number + 1 }));
+      say(t("Step {n} now ends at this moment, and the next step continues from there.", { n: number + 1 }));
     }
     addNote(editing, draft, number, selectedTarget(vm) ?? "");
   };
@@ -115,13 +117,13 @@ export function figureFields(editing, draft, number) {
   const conclusion = step.figure &&
     html`
       ${textField(editing, prefix, step.figure, "conclusion", t("Conclusion"), { rows: 3 })}
-      ${step.question && html`<p class="field-h">${t("It replaces the feedback of the right answer.")}</p>`}
+      ${step.question && html`<p class="field-h">${t("It replaces the feedback for the right answer.")}</p>`}
       <div class="course-actions">${button(t("Remove the figure"), remove)}</div>
     `;
   return html`
     <fieldset data-figure-of="${number}">
       <legend>${tc("editor", "Figure")}</legend>
-      <p class="field-h">${t("The picture on which the step ends, after its last button.")}</p>
+      <p class="field-h">${t("The picture shown at the end of the step, after its last button.")}</p>
       ${rows}
       ${problemsAt(`${prefix}notes`)}
       ${notes.length < MAX_NOTES && addButton(t("Add a note"), add)}

@@ -22,7 +22,7 @@ import { MAX_BUTTONS, MAX_STEPS, newStep } from "./steps.js";
 const REPLACE_DIALOG = {
   title: t("Replace the buttons?"),
   text: t(
-    "This run does not continue the earlier one. Your texts, goals, questions and figures stay. Check that they are still true.",
+    "This run doesn't continue the earlier one. Your texts, goals, questions and figures are kept. Check that they are still true.",
   ),
   submit: t("Replace"),
 };
@@ -117,7 +117,7 @@ export class LabPane {
       ? t("What you do here becomes the students' buttons.")
       : draft
       ? t("Students see this. To add a note, pause and select a server or an entry.")
-      : t("This is what students see. It follows your changes.");
+      : t("This is what students see. It updates as you edit.");
     const content = html`
       <div class="editor-tools">
         ${picker}${!addNote && muted(hint)}${button(t("Start over"), this.#startOver)}${addNote}
@@ -161,7 +161,7 @@ export class LabPane {
       return say(
         response
           ? t("The server answered {status}.", { status: response.status })
-          : t("The server cannot be reached. Try again in a moment."),
+          : t("The server can't be reached. Try again in a moment."),
       );
     }
     await this.#autosave.flush();

@@ -154,7 +154,7 @@ class Editor {
     this.drawForm();
     showProblems(this.#form, problems);
     if (n > 0) this.#drawStatus(t("{n:problem|problems} to fix before you publish", { n }), "problems");
-    else if (open.length > 0) this.#drawStatus(t("Fill in the form, and then publish it."));
+    else if (open.length > 0) this.#drawStatus(t("Fill in the form, then publish it."));
     else this.#drawStatus(t("No problems found."), "ready");
   }
 
@@ -189,7 +189,7 @@ class Editor {
       focusFirstProblem(this.#form);
       throw error;
     }
-    say(t("Published. Existing assignments keep the version that they were set with."));
+    say(t("Published. Existing assignments keep the version they were assigned with."));
   }
 }
 

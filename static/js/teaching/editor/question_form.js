@@ -10,7 +10,7 @@ import { addButton, conditionField, problemsAt, removeButton, textField } from "
 import { waitButton } from "./steps.js";
 
 const JUDGE_LABELS = {
-  run: t("The simulator: what happens is right"),
+  run: t("The simulator: whatever happens is the right answer"),
   fixed: t("I do: the marked answer is always right"),
 };
 
@@ -121,7 +121,7 @@ export function questionFields(editing, step, number) {
       ${problemsAt(`${prefix}answer`)}
       ${repeat(question.options, (option) => option, (_, at) => optionFields(editing, question, number, at))}
       ${question.options.length < MAX_OPTIONS && addButton(t("Add an answer"), addOption)}
-      ${checkbox(t("Show the answers in this order, and don't shuffle them"), question, "is_ordered", {
+      ${checkbox(t("Show the answers in this order instead of shuffling them"), question, "is_ordered", {
         onInput: () => editing.changed(),
       })}
     </fieldset>

@@ -4,6 +4,7 @@
 /** @import { Choices } from "./choices.js" */
 
 import { html } from "../../page/html.js";
+import { enumeration } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { control } from "../shared/fields.js";
 
@@ -21,7 +22,7 @@ export function ambiguityChoices(ambiguities, choices, onChoice) {
     const state = { joins: choices.joins[number] ?? String(joins) };
     return control(state, "joins", {
       id: null,
-      "aria-label": t("Whose is {file}?", { file: files[0] }),
+      "aria-label": t("Whose file is {file}?", { file: files[0] }),
       choices: [
         [String(number), t("A different student")],
         ...earlier.map((each) => [String(each.number), t("The same student as {file}", { file: each.files[0] })]),
@@ -38,7 +39,7 @@ export function ambiguityChoices(ambiguities, choices, onChoice) {
     const rows = bundles.map((bundle, index) =>
       html`
         <div>
-          <b>${bundle.files.join(", ")}</b>
+          <b>${enumeration(bundle.files)}</b>
           <span class="muted">${t("Counts for {student}", { student: bundle.student })}</span>
           ${index > 0 && menu(bundle, bundles.slice(0, index))}
         </div>

@@ -52,7 +52,7 @@ export function queryOf({ scenarios, unsigned, percent, problems, joins }) {
  * @param {() => unknown} onChoice
  */
 export function scenarioChoices({ scenarios, is_export }, choices, onChoice) {
-  if (is_export) return muted(t("This archive of a lecture or homework says what counts, as on the server."));
+  if (is_export) return muted(t("This lecture or homework archive determines what counts, just as on the server."));
   const counted = scenarios.filter(({ counts }) => counts).map(({ id }) => id);
   const ticked = choices.scenarios.length > 0 ? choices.scenarios : counted;
   /** @param {ScenarioColumn} scenario */
@@ -96,7 +96,7 @@ export function problemChoices({ has_attempts, problem_percent }, choices, onCho
     type: "number",
     max: 100,
     hint: t(
-      "The scenarios give the rest. Homework uses 80, because a scenario’s goals can be met by pressing its buttons.",
+      "The scenarios make up the rest. Homework uses 80 because a scenario's goals can be met by pressing its buttons.",
     ),
     onChange: change,
   }));
@@ -104,7 +104,7 @@ export function problemChoices({ has_attempts, problem_percent }, choices, onCho
 
 const explainUnsigned = () =>
   muted(t(
-    "Files from the static site or from a student’s own computer don’t have this server’s signature. Neither do edited files, and the server can’t tell them apart. The replay still proves what the cluster did, but not the name, the answers or the times.",
+    "Files from the static site or from a student's own computer don't have this server's signature. Neither do edited files, and the server can't tell them apart. The replay still proves what the cluster did, but not the name, the answers or the times.",
   ));
 
 /**

@@ -31,10 +31,10 @@ export function openExport(path) {
         choices: {
           "canvas-csv": t("Canvas"),
           "moodle-csv": t("Moodle"),
-          "totals-csv": t("CSV with each student’s total"),
+          "totals-csv": t("CSV with each student's total"),
           csv: t("CSV with each goal and question"),
           html: t("A report for each student"),
-          gradescope: t("Gradescope’s results for each student"),
+          gradescope: t("Gradescope's results for each student"),
           json: "JSON",
           xapi: "xAPI",
           table: t("A table as plain text"),
@@ -42,20 +42,20 @@ export function openExport(path) {
         onInput: () => state.form === "canvas-csv" || (state.gradebook = null),
       }),
       state.form === "canvas-csv" &&
-      field(t("Gradebook that Canvas exported (recommended for Canvas)"), state, "gradebook", {
+      field(t("Gradebook exported from Canvas (recommended for Canvas)"), state, "gradebook", {
         type: "file",
         accept: TABLE_TYPES,
-        hint: t("With this file, the scores are scaled to Canvas’s column, and excused students stay excused."),
+        hint: t("With this file, the scores are scaled to match the Canvas column, and excused students stay excused."),
       }),
       field(state.form === "moodle-csv" ? t("Roster") : t("Roster (optional)"), state, "roster", {
         type: "file",
         accept: TABLE_TYPES,
-        hint: t("It adds the IDs or e-mail addresses by which a learning platform finds the students."),
+        hint: t("It adds the IDs or email addresses that a learning platform uses to match students."),
       }),
       isForPlatform() &&
       field(t("Name of the assignment on the platform"), state, "assignment", {
         maxlength: 200,
-        hint: t("By default, it is the lesson’s title."),
+        hint: t("Defaults to the lesson's title."),
       }),
       !isForPlatform() && checkbox(t("Use names, not pseudonyms"), state, "names"),
       withWarnings &&

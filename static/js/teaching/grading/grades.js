@@ -13,6 +13,7 @@ import { showDialog } from "../../page/dialog.js";
 import { classes, html, icon } from "../../page/html.js";
 import { shownDate } from "../../words/dates.js";
 import { shownPoints } from "../../words/numbers.js";
+import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { muted } from "../shared/templates.js";
 import { ambiguityChoices } from "./ambiguities.js";
@@ -111,7 +112,7 @@ function cell(graded, student, scenario) {
   return html`
     <td class="numeric">
       <button type="button" class="${classes("num", !grade.is_verified && "status-failed")}"
-        aria-label="${name}, ${scenario.title}: ${label}" @click="${() => openCell(graded, student, scenario)}">
+        aria-label="${clauses([name, scenario.title])}: ${label}" @click="${() => openCell(graded, student, scenario)}">
         ${!grade.is_verified && icon("alert")}${label}
       </button>
     </td>
@@ -190,7 +191,7 @@ const listSection = (title, items) =>
 /** @param {UnusedFile[]} files */
 export const unusedFiles = (files) =>
   listSection(
-    t("{count:file|files} could not be used", { count: files.length }),
+    t("{count:file|files} couldn't be used", { count: files.length }),
     files.map(({ file, student, says }) =>
       html`<li class="unused"><b>${file}</b>${student && html`<span class="faint">${student}</span>`}${
         muted(says)
@@ -232,7 +233,7 @@ export function gradesView(graded, { onChoice, onDiscard, run }, trouble) {
         ${scenarioChoices(grades, choices, onChoice)}
         ${problemChoices(grades, choices, onChoice)}
         ${table(graded)}
-        ${listSection(t("Questions that most got wrong"), questions)}
+        ${listSection(t("Most-missed questions"), questions)}
       </div>
       <div>
         ${ambiguityChoices(grades.ambiguities, choices, onChoice)}

@@ -51,7 +51,7 @@ async function filesIn(entry) {
 }
 
 /** @param {string} name */
-const unreadable = (name) => new ApiError("unreadable", t("{name} cannot be read. Choose it again.", { name }));
+const unreadable = (name) => new ApiError("unreadable", t("{name} can't be read. Choose it again.", { name }));
 
 /**
  * Tell the server which files will follow. Hidden files, such as those of Git, are left out.
@@ -62,7 +62,7 @@ const unreadable = (name) => new ApiError("unreadable", t("{name} cannot be read
  */
 export async function announce(chosen, maxFiles) {
   const visible = chosen.filter(({ path }) => !/(^|\/)\./.test(path));
-  if (visible.length === 0) throw new ApiError("empty", t("There is no file in what you chose."));
+  if (visible.length === 0) throw new ApiError("empty", t("Your selection doesn't contain any files."));
   if (visible.length > maxFiles) {
     throw new ApiError("too_many", t("Choose at most {count:file|files}.", { count: maxFiles }));
   }
@@ -104,7 +104,7 @@ export async function sendFiles({ id, accepted }, files, partBytes, onProgress) 
 async function sendPart(address, body) {
   const headers = { "content-type": "application/octet-stream" };
   const response = await fetch(address, { method: "PUT", body, headers }).catch(() => {
-    throw new ApiError("unreachable", t("The server cannot be reached. Try again in a moment."));
+    throw new ApiError("unreachable", t("The server can't be reached. Try again in a moment."));
   });
   if (response.ok) return;
   const { code = "", says } = await response.json().catch(() => ({}));

@@ -54,7 +54,7 @@ export function dropZone({ hours, file, total }, onFiles) {
   return html`
     <div class="drop-zone">
       <p><b>${t("Drop files, a folder or a ZIP archive here")}</b></p>
-      <p class="muted">${t("The downloads of Canvas, Moodle and Gradescope work as they are.")}</p>
+      <p class="muted">${t("Downloads from Canvas, Moodle and Gradescope work as is.")}</p>
       <p class="course-actions">
         ${button(t("Choose files"), open("files"), { look: "primary" })}${button(t("Choose a folder"), open("folder"))}
       </p>
@@ -62,10 +62,12 @@ export function dropZone({ hours, file, total }, onFiles) {
       <input type="file" id="folder" webkitdirectory hidden @change="${choose}">
     </div>
     ${hint(t("The server deletes the files and their grades after {hours:hour|hours}, or when it stops.", { hours }))}
-    ${hint(t("A file may have up to {file} MB, also inside an archive, and the whole upload up to {total} MB.", {
-      file: file / MIB,
-      total: total / MIB,
-    }))}
+    ${hint(
+      t("The limit is {file} MB per file, even inside an archive, and {total} MB for the whole upload.", {
+        file: file / MIB,
+        total: total / MIB,
+      }),
+    )}
   `;
 }
 

@@ -23,10 +23,10 @@ import { openMenu } from "../shared/member_menu.js";
 /** @type {Record<string, string>} */
 const MISSING_COLUMN_ADVICE = {
   id: t(
-    "This homework asks for student IDs, which their rows lack. Paste a list with an id column under Gradebook, Students.",
+    "This homework asks for student IDs, but their rows don't have one. Paste a list with an id column under Gradebook, Students.",
   ),
   email: t(
-    "This homework asks for e-mail addresses, which their rows lack. Paste a list with an email column under Gradebook, Students.",
+    "This homework asks for email addresses, but their rows don't have one. Paste a list with an email column under Gradebook, Students.",
   ),
 };
 
@@ -76,7 +76,7 @@ function actionsFor({ id: member, name }) {
   async function letIn() {
     const { token } = await ask("POST", `/members/${member}/link`, {});
     const link = `${location.origin}${at("/homework")}#back=${id}.${token}`;
-    const text = t("It opens this student's work. Do not give it to anyone else.");
+    const text = t("It opens this student's work. Don't give it to anyone else.");
     showExplainedLink("/qr", t("{name} continues with this link", { name }), text, link, say);
   }
   const forget = () => tried(() => ask("POST", `/members/${member}/forget`, {}).then(look));
@@ -107,9 +107,9 @@ const hasStarted = ({ handed_in, taken, points }) =>
  */
 function notStarted(names) {
   if (names.length <= MAX_UNFOLDED_NAMES) {
-    return muted(t("On the roster, and not started: {names}.", { names: list(names) }));
+    return muted(t("On the roster but not started: {names}.", { names: list(names) }));
   }
-  const summary = t("{n:student|students} on the roster have not started", { n: names.length });
+  const summary = t("{n:student|students} on the roster haven't started", { n: names.length });
   return html`
     <details class="muted">
       <summary>${summary}</summary>
@@ -134,7 +134,7 @@ function rowOf(row, { scenarios, listed, in_course, course, shares }) {
     row.asks_deletion && t("asks you to delete their work; decide under Gradebook"),
     row.began_as.length > 0 && t("began as {names}", { names: list(row.began_as) }),
   ];
-  const says = remarks.filter((remark) => typeof remark === "string" && remark !== "").join(", ");
+  const says = clauses(remarks.filter((remark) => typeof remark === "string"));
   const goals = scenarios.map(({ id }) => row.taken[id])
     .map((taken) =>
       numberCell(taken && withSkipped(t("{met} of {all}", { met: count(taken.met), all: count(taken.goals) }), taken))
@@ -319,7 +319,7 @@ function drawActions(known) {
 const describeProgress = (handed, came, missing) =>
   clauses([
     t("{n} handed in", { n: count(handed) }),
-    came > handed && t("{n} at work", { n: count(came - handed) }),
+    came > handed && t("{n} working", { n: count(came - handed) }),
     missing > 0 && t("{n} not started", { n: count(missing) }),
   ]);
 
@@ -332,14 +332,14 @@ function draw(known) {
   linkToCourse(known.course, true);
   const handed = students.filter(({ handed_in }) => handed_in !== null).length;
   const started = students.filter(hasStarted).length;
-  const sameRun = t("At least two actions were timed by hand to the same microsecond. The points are not affected.");
+  const sameRun = t("At least two actions were timed by hand to the same microsecond. The points aren't affected.");
   const facts = [
     due === null ? t("No due date") : t("Due {date}", { date: shownDate(due) }),
     describeProgress(handed, started, missing.length + students.length - started),
     deletionNotice(known.expires_at),
   ];
   const unidentifiable = known.unidentifiable > 0 && strip(
-    t("The roster cannot identify {n:student|students}", { n: known.unidentifiable }),
+    t("The roster can't identify {n:student|students}", { n: known.unidentifiable }),
     MISSING_COLUMN_ADVICE[known.asks],
   );
   const content = html`
@@ -352,7 +352,7 @@ function draw(known) {
       <div class="cl-a">${drawActions(known)}</div>
     </header>
     ${drawShares(known)}
-    ${!open && strip(t("Closed"), t("Nobody can start or hand in."))}
+    ${!open && strip(t("Closed"), t("Nobody can start or hand in work."))}
     ${unidentifiable}
     ${known.same_runs.map((names) =>
       strip(t("{names} handed in the same run, event for event.", { names: list(names) }), sameRun)

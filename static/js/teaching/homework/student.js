@@ -17,6 +17,7 @@ import { drawExercise } from "../../practice/exercises.js";
 import { forgetAssigned, noteAssigned } from "../../page/assigned.js";
 import { HOMEWORK_ERRORS } from "./errors.js";
 import { count, shownPoints } from "../../words/numbers.js";
+import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { setTimeZone, shownDate, shownDeadline } from "../../words/dates.js";
 import { withSkipped } from "./progress.js";
@@ -24,9 +25,9 @@ import { drawWeights } from "./weights.js";
 import { identityForm } from "../shared/identity_form.js";
 
 const IDENTITY_HINTS = {
-  name: t("As your instructor knows you. It is signed into your work."),
-  id: t("As your university knows you. It is signed into your work."),
-  email: t("The one that your university knows. It is signed into your work."),
+  name: t("The name your instructor knows you by. It's included in your signed work."),
+  id: t("Use what your university has on file. It's included in your signed work."),
+  email: t("The one your university has on file. It's included in your signed work."),
 };
 
 const BACK = "back=";
@@ -65,7 +66,7 @@ function head({ title, lesson, due, open, late_per_day, time_zone }) {
   const facts = [
     due === null ? t("No due date") : t("Due {date}", { date: shownDeadline(due) }),
     late_per_day > 0 && due !== null
-      ? t("Late work loses {percent}% of its points for each day.", { percent: count(late_per_day) })
+      ? t("Late work loses {percent}% of its points per day.", { percent: count(late_per_day) })
       : "",
   ];
   document.title = `${title} | Orbital Raft`;
@@ -81,7 +82,7 @@ function head({ title, lesson, due, open, late_per_day, time_zone }) {
 function askWho(task, code) {
   const { asks, names, you } = task;
   const renaming = you !== null &&
-    t("The name {identity} becomes free again. Your work so far moves to the name that you choose.", { identity: you });
+    t("The name {identity} becomes free again. Your work so far moves to the name you choose.", { identity: you });
   const form = identityForm({
     header: html`${head(task)}${renaming && html`<p>${renaming}</p>`}`,
     footer: renaming && button(t("Cancel"), start),
@@ -109,7 +110,7 @@ function scenarios({ homework, scenarios: all, taken, exercises, lesson, shows_a
     const href = at(`/lab?${new URLSearchParams({ homework, scenario: id })}`);
     const state = known
       ? withSkipped(t("{met} of {all:goal|goals} met", { met: count(known.met), all: known.goals }), known)
-      : [t("not started"), minutes > 0 ? t("{n} min", { n: count(minutes) }) : ""].filter(Boolean).join(", ");
+      : clauses([t("not started"), minutes > 0 && t("{n} min", { n: count(minutes) })]);
     const problems = exercises.filter(({ scenario }) => scenario === id).map((each) =>
       drawExercise(at(`/homework/${homework}/problems`), each)
     );
@@ -149,11 +150,11 @@ function handingIn(state, update) {
   const { homework, handed_in, ahead, files, due, open, isHandingIn } = state;
   const begun = Object.keys(state.taken).length > 0 || state.exercises.some(({ results }) => results.length > 0);
   const status = handed_in === null
-    ? t("Nothing is handed in yet.")
-    : t("Handed in {date}.", { date: shownDate(handed_in) }) + (ahead ? ` ${t("You have done more since then.")}` : "");
+    ? t("You haven't handed in anything yet.")
+    : t("Handed in {date}.", { date: shownDate(handed_in) }) + (ahead ? ` ${t("You've done more since then.")}` : "");
   const advice = handed_in === null && due !== null
-    ? t("Whatever you have done by the due date is handed in automatically.")
-    : t("Everything you have done is handed in together. You can hand in again.");
+    ? t("Whatever you've done by the due date is handed in automatically.")
+    : t("Everything you've done is handed in together. You can hand in again.");
   const label = isHandingIn ? t("Handing in") : handed_in === null ? t("Hand in") : t("Hand in again");
   async function handIn() {
     if (isHandingIn) return;
@@ -208,26 +209,27 @@ function account({ homework, linkNote, deletionNote }, update) {
     const { token } = await ask("GET", `/${homework}/link`);
     const link = `${location.origin}${at("/homework")}#${BACK}${homework}.${token}`;
     const blocked = html`${t("This browser blocks copying. Here is the link:")}${" "}<code>${link}</code>`;
-    update({ linkNote: await navigator.clipboard.writeText(link).then(() => t("The link is copied."), () => blocked) });
+    update({ linkNote: await navigator.clipboard.writeText(link).then(() => t("Link copied."), () => blocked) });
   }
   async function forget() {
     if ((await ask("POST", `/${homework}/forget`, {})).requested) {
       return update({
-        deletionNote: t("You have asked your instructor to delete your work. It counts until they agree."),
+        deletionNote: t("You've asked your instructor to delete your work. It counts until they agree."),
       });
     }
     forgetAssigned(homework);
-    showError(t("Your work is deleted."), "");
+    showError(t("Your work was deleted."), "");
   }
   const tryToForget = () => onRejection(forget, (error) => update({ deletionNote: error.fullMessage }));
   return html`
     <details class="hw-o">
       <summary>${t("Continue on another device")}</summary>
-      <p>${t("Your personal link opens your work anywhere. Keep it to yourself.")}</p>
+      <p>${t("Your personal link opens your work on any device. Don't share it.")}</p>
       ${button(t("Copy my personal link"), copy)}
       <p class="field-h" role="status">${linkNote}</p>
       ${confirmButton(t("Delete my work"), t("Click again to delete everything"), tryToForget)}
-      <p class="field-h" role="status">${deletionNote ?? t("Once you have begun, your instructor must agree.")}</p>
+      <p class="field-h" role="status">${deletionNote ??
+        t("Once you start, your instructor must approve.")}</p>
     </details>
   `;
 }
@@ -238,7 +240,7 @@ function account({ homework, linkNote, deletionNote }, update) {
  */
 function identityLine({ you, code, open, course, handed_in }) {
   const correct = () => ask("POST", "/look", { code }).then((task) => askWho(task, code), start);
-  const notMe = open && !course && handed_in === null && button(t("This is not me"), correct, { look: "sm" });
+  const notMe = open && !course && handed_in === null && button(t("This isn't me"), correct, { look: "sm" });
   return html`<p class="hw-you">${t("You are {identity}.", { identity: you })}${" "}${notMe}</p>`;
 }
 
@@ -268,7 +270,7 @@ function showOwn(own) {
 
 async function start() {
   const given = decodeURIComponent(location.hash.slice(1));
-  if (!given) return showError(t("Open the link of the homework"), t("Your instructor has it."));
+  if (!given) return showError(t("Open the homework link"), t("Your instructor has it."));
   try {
     if (given.startsWith(BACK)) {
       // Remove the personal link from the address bar, where others could read it.

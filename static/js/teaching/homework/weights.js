@@ -9,7 +9,7 @@ const WEIGHT_LABELS = {
   problems: t("Your own problems"),
   questions: t("Questions in the scenarios"),
   goals: t("Goals in the scenarios"),
-  participation: t("Taking part in the scenarios"),
+  participation: t("Participation in the scenarios"),
 };
 
 const PARTS = /** @type {const} */ (["problems", "questions", "goals", "participation"]);
@@ -34,9 +34,10 @@ export function drawWeights(shares) {
   );
   const rules = [
     shares.round_count > 0 &&
-    t("Wrong rules and hints cost no points. Your instructor sees your first rule, and how many tries and hints you took."),
-    shares.problems > 0 && shares.question_count > shares.round_count && t("The first answer to a question counts."),
-    shares.problems > 0 && t("Answers to problems count at once, without handing in."),
+    t("Wrong rules and hints don't cost points. Your instructor sees your first rule and how many tries and hints you used."),
+    shares.problems > 0 && shares.question_count > shares.round_count &&
+    t("Your first answer to each question counts."),
+    shares.problems > 0 && t("Answers to problems count immediately; you don't need to hand them in."),
   ].filter(Boolean);
   return html`
     <section class="hw-w" aria-labelledby="weights-h">

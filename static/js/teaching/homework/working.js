@@ -126,7 +126,7 @@ export class Working {
     setTimeZone(this.own.time_zone);
     const overview = { href: this.#overview(), says: t("All scenarios") };
     if (!open) {
-      const closed = { key: "uncounted", title: t("Work here does not count"), text: t("This homework is closed.") };
+      const closed = { key: "uncounted", title: t("Work here doesn't count"), text: t("This homework is closed.") };
       return void this.#bar?.update(closed, overview);
     }
     const state = handed_in === null
@@ -167,8 +167,8 @@ export async function showNotCounted({ title, href }) {
   if (document.querySelector(".klassbar")) return;
   createBar(/** @type {HTMLElement} */ (document.getElementById("top")), t("Homework")).update({
     key: "uncounted",
-    title: t("Work here does not count"),
-    text: t("This is not the copy for your homework “{title}”.", { title }),
+    title: t("Work here doesn't count"),
+    text: t("This isn't your homework copy of “{title}”.", { title }),
     button: { says: t("Open the homework"), does: () => location.assign(href) },
   });
 }

@@ -20,7 +20,7 @@ import { showFormDialog } from "../shared/dialog.js";
 const describeFollowers = (n) =>
   n === 0
     ? t("Nobody is following. New members join the new scenario.")
-    : t("{n:student who is|students who are} following will move at once.", { n });
+    : t("{n:student who is|students who are} following will move immediately.", { n });
 
 /**
  * Describe how a move would affect the members and their work.
@@ -33,11 +33,11 @@ function consequences({ head, splits }) {
   return [
     describeFollowers(head.following),
     head.exploring > 0 &&
-    t("{n:student|students} exploring alone can finish first. Their page says where the class is.", {
+    t("{n:student|students} exploring alone can finish first. Their page shows where the class is.", {
       n: head.exploring,
     }),
-    t("All answers and goals so far are saved, and count in the gradebook and the traces. The table shows the new scenario."),
-    isUndecided && t("One question has no outcome. Its answers are saved, but earn no points."),
+    t("All answers and goals so far are saved and count in the gradebook and the traces. The table shows the new scenario."),
+    isUndecided && t("One question has no outcome. Its answers are saved but don't earn points."),
     head.control_name && t("{name} loses control.", { name: head.control_name }),
     t("The class's run stops here and stays in the traces. If you come back, the scenario starts again."),
   ].filter((says) => typeof says === "string");
@@ -126,7 +126,7 @@ function createFields(id, known, lessons, assignments) {
           ${options(lessons, planned, now, proposed)}
         </select>
         <p id="move-says" role="status">
-          <b>${facts}</b>${" "}${offer?.summary ?? t("No steps, no goals and no questions.")}${" "}
+          <b>${facts}</b>${" "}${offer?.summary ?? t("No steps, goals or questions.")}${" "}
           <strong>${title && t("It is graded in “{title}”, so the class would see the answers.", { title })}</strong>
         </p>
       </div>

@@ -19,7 +19,7 @@ export function openVote({ answered, of, until_ms, teaches }, close) {
   const buttons = html`
     ${button(t("Close the vote"), () => close(0), { look: "primary" })}
     ${until_ms === null && button(t("{s} s", { s: count(COUNTDOWN_S) }), () => close(COUNTDOWN_S), {
-      title: t("Everyone sees how much time is left, then the vote closes"),
+      title: t("Everyone sees a countdown, and then the vote closes"),
     })}
     ${button(t("Last call"), () => close(LAST_CALL_S), {
       title: t("The vote closes in {s} seconds", { s: count(LAST_CALL_S) }),

@@ -28,7 +28,7 @@ export function createIdentityField({ label, says, names, attributes }) {
   const choices = [
     ["", t("Choose your name")],
     ...names.toSorted(new Intl.Collator(undefined, { numeric: true }).compare).map((name) => [name, name]),
-    [UNLISTED, t("My name is not on the list")],
+    [UNLISTED, t("My name isn't on the list")],
   ];
   const focus = (/** @type {string} */ id) => document.getElementById(id)?.focus();
   function onInput() {

@@ -7,7 +7,7 @@ import { ApiError } from "../../api/client.js";
 import { FieldError, listenToForm } from "./form.js";
 import { createIdentityField } from "./identity_field.js";
 
-const IDENTITY_LABELS = { name: t("Your name"), id: t("Your student ID"), email: t("Your e-mail address") };
+const IDENTITY_LABELS = { name: t("Your name"), id: t("Your student ID"), email: t("Your email address") };
 
 const ATTRIBUTES = {
   name: {},
@@ -43,7 +43,7 @@ export function identityForm({ asks, names, says, submit, header, footer, confir
   let warned = "";
   listenToForm(form, "", Object.fromEntries(REFUSALS.map((code) => [code, "who"])), async () => {
     const identity = who.value();
-    if (!identity) throw new FieldError("who", t("Say who you are."));
+    if (!identity) throw new FieldError("who", t("Tell us who you are."));
     const response = await who.answer(send(identity, identity === warned, who.picked())).catch((error) => {
       if (error.code !== "not_listed") throw error;
       warned = identity;

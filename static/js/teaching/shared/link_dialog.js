@@ -41,7 +41,7 @@ export function showLink(draws, title, body, link, say) {
   let copied = "";
   async function copy() {
     const done = await navigator.clipboard.writeText(link).then(() => true, () => false);
-    copied = done ? t("The link is copied.") : t("This browser blocks copying. Select the link and copy it.");
+    copied = done ? t("Link copied.") : t("This browser blocks copying. Select the link and copy it.");
     draw();
     say(copied);
   }

@@ -127,7 +127,7 @@ export function createRosterField(
         if (Object.values(sheets).includes(true)) void reread();
         else setText("", source);
       });
-    const notes = text.trim() ? sheet_notes : [...sheet_notes, t("The file has no students.")];
+    const notes = text.trim() ? sheet_notes : [...sheet_notes, t("The file doesn't list any students.")];
     return html`
       ${encoding && field(t("Which spelling is right?"), form, "encoding", { choices: spellings, onInput: reread })}
       ${titles.length > 0 &&
@@ -177,7 +177,7 @@ export function createRosterField(
       if (error) {
         // The request may have failed only because of the network.
         if (wanted.text) choose({});
-        throw new ApiError("bad_list", t("The list could not be read."));
+        throw new ApiError("bad_list", t("The list couldn't be read."));
       }
       const [{ text, ...choices }, { preview }] = [wanted, shown];
       const columns = preview?.columns.map(({ use }) => use);

@@ -42,7 +42,7 @@ const USES = {
   last: t("Last name"),
   id: t("Student ID"),
   login: t("Login"),
-  email: t("E-mail address"),
+  email: t("Email address"),
   canvas_id: t("Canvas ID"),
   role: t("Role"),
   status: t("Status"),
@@ -294,6 +294,8 @@ export function rosterTable(table, effects) {
       </table>
       ${rows.length > limit && button(t("Show more rows"), showMore, { look: "sm" })}
     </div>
-    <p class="field-h">${t("Ticked rows are students. To join columns into a name, give them the same use.")}</p>
+    <p class="field-h">${t(
+      "Checked rows are students. To join columns into one name, give them the same use.",
+    )}</p>
   `;
 }

@@ -33,7 +33,7 @@ export function moved(order, item, to) {
 export const movableOrder = (ordering, label, hintClass) =>
   html`
     <p class="${hintClass}" ?hidden="${!ordering.mayMove}">
-      ${t("Put what happens first at the top. Drag the lines, or use the arrows.")}
+      ${t("Put the earliest event at the top. Drag the lines or use the arrows.")}
     </p>
     <ol class="order" aria-label="${label}">
       ${repeat(ordering.order, (id) => id, (id, at) => drawItem(ordering, id, at))}

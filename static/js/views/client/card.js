@@ -132,7 +132,7 @@ class ClientCard {
    */
   #request(client, operation, at, refused) {
     const waits = Boolean(this.#last?.state && isWaiting(this.#last.state, client));
-    if (waits) this.send({ type: "toast", says: `${t("{id} waits for an answer", { id: client })}.`, at });
+    if (waits) this.send({ type: "toast", says: `${t("{id} is waiting for an answer", { id: client })}.`, at });
     else this.send({ type: "directive", text: `client ${client} ${operation}`, at, refused });
     return !waits;
   }

@@ -13,7 +13,7 @@ const KINDS = [
   ["read", t("Read")],
 ];
 const WRITES = [["put", t("set to")], ["append", t("append")], ["delete", t("delete")]];
-const READS = [["index", t("By read index")], ["lease", t("Under the lease")], ["log", t("Through the log")], [
+const READS = [["index", t("By read index")], ["lease", t("Using the lease")], ["log", t("Through the log")], [
   "local",
   t("Local, may be stale"),
 ]];

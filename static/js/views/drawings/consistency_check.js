@@ -26,14 +26,15 @@ function explain(index) {
   const values = { index, previous: index - 1, term: LEADER[index - 2], own: FOLLOWER[index - 2] };
   if (!isAccepted(index)) {
     return [
-      t("The message names entry {previous} from term {term}, but S3's entry there is from term {own}.", values),
+      t("The message refers to entry {previous} from term {term}, but S3's entry there is from term {own}.", values),
       t("S3 refuses. Its copy of entry {index} would have had a different history.", values),
     ];
   }
   return [
-    index === 1
-      ? t("No entry comes before this one, so there is nothing to compare.")
-      : t("The message names entry {previous} from term {term}. S3 has that entry, and so also its history.", values),
+    index === 1 ? t("No entry comes before this one, so there is nothing to compare.") : t(
+      "The message refers to entry {previous} from term {term}. S3 has it, so the histories match.",
+      values,
+    ),
     logAfter(index) === FOLLOWER
       ? t("S3 accepts. It already has entry {index}, so nothing changes.", values)
       : t("S3 accepts and replaces its conflicting entries. The new copy has the same history as the original."),
@@ -81,7 +82,7 @@ export function createConsistencyCheck(root) {
     const indices = LEADER.map((_, at) => html`<th scope="col">${at + 1}</th>`);
     render(
       html`
-        <h3>${t("Choose the entry that the leader S1 sends to S3")}</h3>
+        <h3>${t("Choose the entry that S1, the leader, sends to S3")}</h3>
         <div class="drawing-pair">
           <table class="drawing-logs">
             <thead>

@@ -2,6 +2,7 @@
 
 import { classes, html, live, render } from "../../page/html.js";
 import { termClass } from "../../page/term_hues.js";
+import { enumeration } from "../../words/punctuation.js";
 import { t, tc } from "../../words/translate.js";
 
 /** The terms of each server's entries. S2 led term 2, S3 led term 3, and S1 leads term 4. */
@@ -51,16 +52,16 @@ export function createEntryHistory(root) {
 
   function describe() {
     const holders = Object.entries(LOGS).filter(([, log]) => hasCopy(log)).map(([id]) => id);
-    const values = { ...chosen, servers: holders.join(", ") };
+    const values = { ...chosen, servers: enumeration(holders) };
     if (holders.length === 1) {
       return t(
-        "Only {id} has the entry of term {term} at index {index} so far. Every future copy will have the same entries before it.",
+        "So far, only {id} has the entry from term {term} at index {index}. Every future copy will have the same entries before it.",
         values,
       );
     }
     if (chosen.index === 1) return t("All five logs have this entry. Its history is empty.");
     return t(
-      "The entry of term {term} at index {index} is on {servers}. Each of these logs has exactly the same entries before it.",
+      "The entry from term {term} at index {index} is on {servers}. Each of these logs has exactly the same entries before it.",
       values,
     );
   }

@@ -59,30 +59,30 @@ export function createFigure8(root) {
     {
       picture: drawColumns(2),
       says: t(
-        "(b) S1 crashes. S5 wins term 3 with the votes of S3 and S4, and puts another entry at the booking's index.",
+        "(b) S1 crashes. S5 wins term 3 with votes from S3 and S4 and puts a different entry at the booking's index.",
       ),
     },
     {
       picture: drawColumns(3),
       says: t(
-        "(c) S5 crashes. S1 restarts, wins term 4, appends a new entry, and copies the booking to S3. The booking is on a majority, but S2 and S3 still end in term 2.",
+        "(c) S5 crashes. S1 restarts, wins term 4, appends a new entry, and copies the booking to S3. The booking is on a majority, but S2's and S3's logs still end in term 2.",
       ),
       choices: [{ says: t("Crash S1 now"), to: 3 }, { says: t("Let S1 copy its new entry first"), to: 4 }],
     },
     {
       picture: drawColumns(4),
       says: t(
-        "(d) One ending: S1 crashes, and S5 returns. Its last term, 3, wins the votes of S2, S3 and S4. It overwrites the booking, also on S1 when that returns.",
+        "(d) One ending: S1 crashes, and S5 comes back. Its last term is 3, so S2, S3 and S4 vote for it. It overwrites the booking, even on S1 once S1 is back.",
       ),
-      verdict: t("So S1 must not commit the booking in (c), although a majority stores it."),
+      verdict: t("So S1 must not commit the booking in (c), even though a majority stores it."),
       tone: "bad",
     },
     {
       picture: drawColumns(5),
       says: t(
-        "(e) The other ending, again from (c): S1 first gets its entry of term 4 onto a majority. Those three servers now refuse S5.",
+        "(e) The other ending, again from (c): S1 first gets its entry from term 4 onto a majority. Those three servers now refuse S5.",
       ),
-      verdict: t("That entry is committed, and the booking with it."),
+      verdict: t("That entry is committed, and so is the booking."),
       tone: "good",
     },
   ]);

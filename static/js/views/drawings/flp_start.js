@@ -32,23 +32,23 @@ export function createFlpStart(root) {
   function describe(server) {
     if (server === null) {
       return t(
-        "Suppose that they do. A decision must be one of the proposals, which settles the first row and the last. Find two neighbouring rows with different outcomes, and crash the one server in which they differ.",
+        "Suppose they can. The decision must be one of the proposals, so the first and last rows are settled. Find two neighboring rows with different outcomes, and crash the one server where they differ.",
       );
     }
     const values = { id: SERVERS[server], value: outcomes[server] };
     if (outcomes[server] === outcomes[server + 1]) {
       return t(
-        "Without {id}, the two framed starts look the same. Both are fixed to {value}, so that is no contradiction. Crash another server.",
+        "Without {id}, the two outlined starting states look the same. Both must end in {value}, so there's no contradiction. Crash a different server.",
         values,
       );
     }
     return html`
       ${t(
-        "Without {id}, the two framed starts look the same to the others, so with the same steps they decide the same value in both. But one start is fixed to A, and the other to B.",
+        "Without {id}, the two outlined starting states look the same to the other servers, so the same steps lead to the same decision in both. But one must end in A and the other in B.",
         values,
       )}${" "}
       <b class="verdict">${t(
-        "The outcome has to change somewhere between the first row and the last, so this always happens. Some start must be open.",
+        "The outcome has to change somewhere between the first and last rows, so this always happens. Some starting state must be open.",
       )}</b>
     `;
   }

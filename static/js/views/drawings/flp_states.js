@@ -86,21 +86,23 @@ function drawDiamond(left, right) {
 
 /** @param {HTMLElement} root */
 export function createFlpSwap(root) {
-  showStages(root, t("Suppose that a message m fixes the outcome whenever it is delivered"), [
+  showStages(root, t("Suppose delivering a message m always fixes the outcome"), [
     {
       picture: drawRun(1, ["a"]),
-      says: t("Begin in an open state, in which m is on its way to a server P. Say that delivering m at once fixes A."),
+      says: t(
+        "Start in an open state where m is on its way to server P. Say delivering m now fixes the outcome as A.",
+      ),
     },
     {
       picture: drawRun(4, ["a", null, null, "b"]),
       says: t(
-        "The state is open, so some run decides B. Follow it until it is about to deliver m, or else until it has decided. We assumed that m fixes the outcome, and B is still possible after it, so here m fixes B.",
+        "The state is open, so some run decides B. Follow that run until it's about to deliver m or, failing that, until it has decided. We assumed that m fixes the outcome, and B is still possible after m, so here m fixes it as B.",
       ),
     },
     {
       picture: drawRun(4, ["a", "a", "b", "b"]),
       says: t(
-        "Try m after each step of that run. Its effect begins as A and ends as B, so a single step s, from a state C, changes it.",
+        "Try delivering m after each step of that run. The outcome is A at first and B at the end, so it flips at a single step s, taken from some state C.",
       ),
     },
     {
@@ -109,9 +111,9 @@ export function createFlpSwap(root) {
         outcome: "unknown",
       }),
       says: t(
-        "Suppose that s happens at another server. Each step changes only its own server, so the order of s and m does not matter. A fixed outcome stays fixed, so one state is then fixed both to A and to B.",
+        "Suppose s happens at another server. Each step changes only its own server, so the order of s and m doesn't matter. A fixed outcome stays fixed, so the same state would have to end in both A and B.",
       ),
-      verdict: t("That is impossible, so s is a step of P too."),
+      verdict: t("That's impossible, so s also happens at P."),
     },
   ]);
 }
@@ -136,21 +138,21 @@ export function createFlpPause(root) {
         label(third, ["?"], "strong"),
       ]),
       says: t(
-        "In C, the order in which P takes s and m chooses the outcome. If P pauses, the others cannot tell that from a crash, so they must decide without P.",
+        "In C, the outcome depends on the order in which P handles s and m. If P pauses, the others can't tell that from a crash, so they must decide without P.",
       ),
     },
     {
       picture: drawDiamond({ lines: m, outcome: "a" }, { lines: others, outcome: "b", look: "several" }),
       says: t(
-        "Suppose that they decide B, and P then receives m. Their steps did not involve P, so the result is the same as if m had come first. But that fixes A.",
+        "Suppose they decide B, and then P receives m. Their steps didn't involve P, so the result is the same as if m had come first. But that fixes the outcome as A.",
       ),
     },
     {
       picture: drawDiamond({ lines: sThenM, outcome: "b" }, { lines: others, outcome: "a", look: "several" }),
       says: t(
-        "If they decide A, give P the step s and then m, which fixes B. Both cases are contradictions, so m cannot always fix the outcome.",
+        "If they decide A, have P handle s and then m, which fixes the outcome as B. Both cases are contradictions, so m can't always fix the outcome.",
       ),
-      verdict: t("After suitable other steps, m can be delivered and leave the state open."),
+      verdict: t("If the right steps come first, delivering m leaves the state open."),
     },
   ]);
 }
@@ -172,7 +174,7 @@ export function createFlpForever(root) {
   showStages(root, t("The run that never decides"), [{
     picture: picture(112, [turns, label(place(3), ["…"], "strong")]),
     says: t(
-      "Begin with the open start, and give each server in turn its oldest message, or let its timer run out. Do that always so that the state stays open. Once a server has decided, a state is not open.",
+      "Begin in the open starting state. For each server in turn, deliver its oldest message or let its timer expire, always in a way that keeps the state open. A state isn't open once any server has decided.",
     ),
     verdict: t("Every message arrives and no server crashes, yet nobody ever decides."),
   }]);

@@ -28,15 +28,17 @@ export function createRegister(root) {
   showStages(root, t("Two observers book one pass"), [
     {
       picture: drawRegister([0, 0, 0, 0, 0], reads("c1")),
-      says: t("The observer c1 asks a majority, and finds the pass free."),
+      says: t("Observer c1 asks a majority and finds that the pass is free."),
     },
     {
       picture: drawRegister([0, 0, 0, 0, 0], reads("c1"), reads("c2")),
-      says: t("So does c2. The two majorities share S3, but c1 has not written anything yet."),
+      says: t("So does c2. The two majorities share S3, but c1 hasn't written anything yet."),
     },
     {
       picture: drawRegister([0, 0, 0, 0, 0], asks("c1"), asks("c2")),
-      says: t("Each begins its write by asking a majority for their versions. Both see version 0, so both choose 1."),
+      says: t(
+        "To write, each client first asks a majority for their versions. Both see version 0, so both choose 1.",
+      ),
     },
     {
       picture: drawRegister([1, 1, 1, 0, 0], writes("c1"), asks("c2")),
@@ -47,7 +49,7 @@ export function createRegister(root) {
       says: t(
         "c2 stores its name with version 1 too, and its name wins the tie at S3. Neither client has seen any sign of the other.",
       ),
-      verdict: t("Every read and write was correct, and both believe that the pass is theirs."),
+      verdict: t("Every read and write was correct, yet both clients think the pass is theirs."),
       tone: "bad",
     },
   ]);

@@ -48,25 +48,25 @@ export function createSharedVoter(root) {
     {
       picture: upTo(1),
       says: t(
-        "The leader of term 4 creates an entry, the booking, and commits it. Suppose that some later leader lacks it, and call the first one the winner. All leaders in between have it.",
+        "The leader of term 4 creates an entry, the booking, and commits it. Suppose some later leader lacks it, and call the first such leader the winner. All the leaders in between have the booking.",
       ),
     },
     {
       picture: upTo(2),
       says: t(
-        "A majority stored the booking, and a majority elected the winner. Some server is in both. Call it the voter.",
+        "A majority stored the booking, and a majority elected the winner. At least one server is in both majorities. Call it the voter.",
       ),
     },
     {
       picture: upTo(3),
       says: t(
-        "The voter stored the booking before it voted. After a vote in term 6, it would have refused everything from term 4.",
+        "The voter stored the booking before it voted. After voting in term 6, it would have refused everything from term 4.",
       ),
     },
     {
       picture: upTo(4),
       says: t(
-        "A server deletes an entry only to match a leader, and every leader that the voter could follow in between has the booking.",
+        "A server deletes an entry only to match a leader, and every leader the voter could have followed in between has the booking.",
       ),
       verdict: t("So the voter still has the booking when it votes for the winner."),
     },

@@ -39,14 +39,14 @@ export function createTwoPhaseCommit(root) {
     label([100, 82], [yes]),
     label([240, 82], [yes]),
   ];
-  showStages(root, t("The coordinator falls silent"), [
+  showStages(root, t("The coordinator goes silent"), [
     {
       picture: picture(HEIGHT, [drawCoordinator(t("disk: no decision"), false), answers, drawArchives(locked)]),
-      says: t("Both archives answer yes. They have promised to obey the decision, and keep the pass locked."),
+      says: t("Both archives answer yes. They've promised to follow the decision, and they keep the pass locked."),
     },
     {
       picture: picture(HEIGHT, [drawCoordinator(t("disk: commit or abort?"), true), drawArchives(locked)]),
-      says: t("The coordinator falls silent. You run the archives. What do you do?"),
+      says: t("The coordinator goes silent. You run the archives. What do you do?"),
       choices: [t("Abort the booking"), t("Commit the booking"), t("Keep waiting")].map((says, at) => ({
         says,
         to: at + 2,
@@ -58,7 +58,7 @@ export function createTwoPhaseCommit(root) {
     },
     {
       picture: picture(HEIGHT, [drawCoordinator(abort, true), drawArchives(t("commits on its own"), "wrong")]),
-      says: t("Committing isn't safe. The coordinator may have tired of waiting for one answer and written “abort”."),
+      says: t("Committing isn't safe. The coordinator may have given up waiting for one answer and written “abort”."),
     },
     {
       picture: picture(HEIGHT, [
@@ -66,7 +66,7 @@ export function createTwoPhaseCommit(root) {
         drawArchives(locked),
         label([WIDTH / 2, 86], [t("Both cases look the same from here.")]),
       ]),
-      says: t("The archives cannot tell the two cases apart, and the decision is on one disk only."),
+      says: t("The archives can't tell the two cases apart, and the decision is on only one disk."),
       verdict: t("The pass stays locked until the coordinator returns."),
       tone: "bad",
     },
@@ -80,7 +80,7 @@ export function createTwoPhaseCommit(root) {
         drawArchives(t("records the booking"), "right"),
       ]),
       says: t(
-        "Now let a decision count only once two of three servers have it. S3 asks a majority, finds “commit” on S2, and stores it too.",
+        "Now suppose a decision counts only once two of the three servers have it. S3 asks a majority, finds “commit” on S2, and stores it too.",
       ),
       verdict: t("Nobody waits for S1."),
       tone: "good",

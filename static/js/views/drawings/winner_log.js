@@ -28,9 +28,7 @@ const whyLeaderHadIt = (term) =>
   term > COUNTING_TERM
     ? t(
       "We assumed that the winner is the first leader after term 4 without the booking, so the leader of term {term} had it.",
-      {
-        term,
-      },
+      { term },
     )
     : t("The leader of term {term} had the booking, since it copied it to a majority.", { term });
 
@@ -43,18 +41,18 @@ const whyLeaderHadIt = (term) =>
 function explain({ last_term: term, outcome }, booked) {
   const values = { term, booked };
   if (outcome === "impossible") {
-    return [[whyLeaderHadIt(term), t("Its own entries therefore begin after index 3.")], t("No such log exists.")];
+    return [[whyLeaderHadIt(term), t("So its own entries start after index 3.")], t("No such log exists.")];
   }
   if (outcome === "refused") {
     const reason = term === booked
       ? t("It ends in the same term as the voter's log, but it's shorter.")
-      : t("Its last term, {term}, is lower than the voter's, {booked}, and its length does not matter then.", values);
-    return [[reason], t("The voter says no, so this is not the winner.")];
+      : t("Its last term, {term}, is lower than the voter's, {booked}, so its length doesn't matter.", values);
+    return [[reason], t("The voter says no, so this isn't the winner.")];
   }
   if (outcome === "lost") {
     return [
       [t(
-        "Its last term, {term}, is higher than the voter's, {booked}, but lower than 4. The leader of term {term} was elected before the booking had a majority, so it need not have had it.",
+        "Its last term, {term}, is higher than the voter's, {booked}, but lower than 4. The leader of term {term} was elected before the booking had a majority, so it might not have had the booking.",
         values,
       )],
       t("The voter says yes, so this server can win and overwrite the booking. This is Figure 8."),
@@ -70,11 +68,11 @@ function explain({ last_term: term, outcome }, booked) {
     : [
       t("Higher last term."),
       whyLeaderHadIt(term),
-      t("It appended this last entry after the booking, and by Log Matching, a copy of an entry has the same entries before it."),
+      t("It appended this last entry after the booking, and by Log Matching, every copy of an entry has the same entries before it."),
     ];
   return [
     reasons,
-    t("The voter says yes, but this log has the booking, so it is not the one that we are looking for."),
+    t("The voter says yes, but this log has the booking, so it isn't the one we're looking for."),
   ];
 }
 
@@ -109,7 +107,7 @@ const summarize = (endings) =>
     ? t(
       "A log that ends in term 3 can win without the booking, because the voter's last term is only 2. So a leader commits by counting copies only if the entry is from its own term.",
     )
-    : t("No log wins without the booking. So no leader is the first to lack it, and every later leader has it.");
+    : t("No log can win without the booking. So there's no first leader that lacks it, and every later leader has it.");
 
 /** @param {HTMLElement} root */
 export function createWinnerLog(root) {
@@ -188,7 +186,7 @@ export function createWinnerLog(root) {
   function drawExplanation(ending) {
     if (!ending) {
       return t(
-        "The voter has the booking. It votes only for a log with the same last term and at least as many entries, or with a higher last term. The winner's last term is below 6, the term that it is about to win.",
+        "The voter has the booking. It votes only for a log with the same last term and at least as many entries, or with a higher last term. The winner's last term is below 6, the term it's about to win.",
       );
     }
     const [reasons, verdict] = explain(ending, booked);

@@ -5,6 +5,7 @@
 /** @import { ViewModel } from "../../types/view.js" */
 
 import { seconds } from "../../words/numbers.js";
+import { enumeration } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { entryAt, shortText } from "../logs/model.js";
 import { stepsOfFigure, targetsOf } from "./contents.js";
@@ -98,10 +99,10 @@ function describeHints(id, steps) {
 function describeRejections(id, events, steps, { settings }) {
   const rejections = ofKind(events, "EntriesRejected");
   const outdated = rejections.findLast(({ detail }) => detail?.key === "objections.old_term")?.step.cause.message;
-  if (outdated) return [[t("refused {from}'s entries of term {term}", outdated), t("refused term {term}", outdated)]];
+  if (outdated) return [[t("refused {from}'s entries from term {term}", outdated), t("refused term {term}", outdated)]];
   if (rejections.length === 0) return [];
   const hints = settings.variant.includes(WITHOUT_HINTS) ? [] : describeHints(id, steps);
-  const indices = [...new Set(rejections.map((each) => each.prev_log_index))].join(", ");
+  const indices = enumeration([...new Set(rejections.map((each) => String(each.prev_log_index)))]);
   return hints.length > 0
     ? hints
     : [[t("rejected: no match at index {indices}", { indices }), t("no match at {indices}", { indices })]];

@@ -34,7 +34,7 @@ export function describeVerdict(vm, verdict) {
   // The finding names the first entry that the leader lacks, which is often a no-op.
   const { id, write } = incompleteLeaders(vm).find(({ write }) => write) ?? {};
   if (id && write) {
-    return t("Safety broken: {id} leads without the committed write {write}.", { id, write: spaced(write) });
+    return t("Safety broken: leader {id} is missing the committed write {write}.", { id, write: spaced(write) });
   }
   const finding = findingOf(vm, verdict);
   return finding ? describeFinding(finding) : t("{property} is broken.", { property: propertyName(property) });
@@ -87,12 +87,12 @@ function describeProperty(vm, { violations }) {
   const violation = suspects.find(harmOf) ?? suspects.find(isUnsafe) ?? (isLocal ? null : suspects[0]);
   if (!violation) {
     return isLocal && !isPlain
-      ? [t("No property of Raft is broken: it promises nothing for local reads."), t("Local reads can be stale.")]
+      ? [t("No Raft property is broken: Raft makes no promises about local reads."), t("Local reads can be stale.")]
       : [""];
   }
   const [plain, property] = [harmOf(violation), propertyName(violation.property)];
   if (usesPlainWords(vm)) return [""];
-  if (isPlain) return [t("Safety broken: {says}", { says: plain ?? t("a committed entry did not last.") })];
+  if (isPlain) return [t("Safety broken: {says}", { says: plain ?? t("a committed entry was lost.") })];
   return [
     plain ? t("{property} is broken: {says}", { property, says: plain }) : [],
     t("{property} is broken.", { property }),
@@ -130,9 +130,9 @@ export function describeAlarm(vm, state, news) {
   if (vm.challenge) return [says];
   if (!isFreePlay(vm) && !(isInventing(vm) && vm.gestures?.includes("client"))) return [says];
   const broken = state.violations.map(({ property }) => property);
-  if (leadersOf(state).length > 1) return [`${says} ${t("Write to one leader, and read from the other.")}`, says];
+  if (leadersOf(state).length > 1) return [`${says} ${t("Write to one leader and read from the other.")}`, says];
   const isMissing = broken.includes("leader_completeness");
-  return isMissing ? [`${says} ${t("Make a read miss a confirmed write.")}`, says] : [says];
+  return isMissing ? [`${says} ${t("Make a read miss an acknowledged write.")}`, says] : [says];
 }
 
 /**

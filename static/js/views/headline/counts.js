@@ -27,7 +27,7 @@ const isShort = (circles) => circles.some(({ yes, needed }) => yes < needed);
  * @param {Circle[]} circles
  */
 const describeJoint = (id, goal, [old, next]) =>
-  t("For {goal}, {id} has {old} old and {next} new voters. It needs {oldNeeded} and {nextNeeded}.", {
+  t("For {goal}, {id} needs {oldNeeded} old and {nextNeeded} new voters. It has {old} old and {next} new.", {
     id,
     goal,
     old: old.yes,
@@ -52,15 +52,15 @@ function countVotes(state, asker) {
   }
   const [{ needed }] = circles;
   if (role === "pre_candidate") {
-    return t("{id} has {yes} of the {needed} pre-votes that it needs.", { id: asker, yes: circles[0].yes, needed });
+    return t("{id} has {yes} of the {needed} pre-votes it needs.", { id: asker, yes: circles[0].yes, needed });
   }
   const rivals = servers.filter(([, server]) => server.role === role).map(([id]) => election(state, id))
     .filter((one) => one.circles.length === 1 && one.circles[0].needed === needed);
   const yes = Math.max(...rivals.map((one) => one.circles[0].yes));
   const ids = rivals.filter((one) => one.circles[0].yes === yes).map((one) => one.asker);
   return ids.length > 1
-    ? t("{ids} each have {yes} of the {needed} votes that they need.", { ids: list(ids), yes, needed })
-    : t("{id} has {yes} of the {needed} votes that it needs.", { id: ids[0], yes, needed });
+    ? t("{ids} each have {yes} of the {needed} votes they need.", { ids: list(ids), yes, needed })
+    : t("{id} has {yes} of the {needed} votes it needs.", { id: ids[0], yes, needed });
 }
 
 /**
@@ -82,14 +82,14 @@ function countCopies(state, id) {
   if (blocked) {
     return isShort(circles) || entry.index <= committedIndex(state)
       ? null
-      : t("A majority has stored {what}, but {id} cannot commit it by counting.", { id, what });
+      : t("A majority has stored {what}, but {id} can't commit it by counting copies.", { id, what });
   }
   if (circles.length > 1) return describeJoint(id, what, circles);
   const [{ yes, needed, stands }] = circles;
   const values = { id, what, yes, needed, voters: stands.size };
   return yes === 1
-    ? t("1 of {voters} has stored {what}, as far as {id} knows. It needs {needed}.", values)
-    : t("{yes} of {voters} have stored {what}, as far as {id} knows. It needs {needed}.", values);
+    ? t("As far as {id} knows, 1 of {voters} has stored {what}. It needs {needed}.", values)
+    : t("As far as {id} knows, {yes} of {voters} have stored {what}. It needs {needed}.", values);
 }
 
 /**
@@ -101,7 +101,7 @@ function countConfirmations(state, id) {
   if (!isShort(circles)) return null;
   if (circles.length > 1) return describeJoint(id, t("the read"), circles);
   const [{ yes, needed }] = circles;
-  return t("{id} has {yes} of the {needed} confirmations that it needs for the read.", { id, yes, needed });
+  return t("{id} has {yes} of the {needed} confirmations it needs for the read.", { id, yes, needed });
 }
 
 /**

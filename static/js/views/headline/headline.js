@@ -165,7 +165,7 @@ export function createHeadline(root, send, announce) {
    */
   function nextNews(vm) {
     if (vm.otherRun && shownEnd(vm)) {
-      const says = shownEnd(vm)?.says || t("With Raft’s rule, at {seconds} s", { seconds: seconds(vm.time_us, 1) });
+      const says = shownEnd(vm)?.says || t("With Raft's rule, at {seconds} s", { seconds: seconds(vm.time_us, 1) });
       return { says, position: 0, alarming: false };
     }
     // The strip's handle tells screen readers the same.

@@ -94,7 +94,7 @@ function describe({ step, drag, followsFailure }, event, run) {
   if (event.kind === "ReadRegistered" && run.awaitsAnswer) return t("{id} received a read.", { id: event.server });
   // The name of a repair's variant would say whether it is Raft's rule.
   if (event.kind === "SettingChanged" && [...run.questions?.values() ?? []].some(({ repair }) => repair?.test)) {
-    return t("The repair is in force.");
+    return t("The repair is in effect.");
   }
   // These events only change a count. A refusal would replace that count, so it is shown only when paused at its step.
   if (["VoteCounted", "MatchAdvanced", "ReadRegistered"].includes(event.kind)) return null;
@@ -119,7 +119,7 @@ function describe({ step, drag, followsFailure }, event, run) {
       if (followsFailure && !run.awaitsAnswer) {
         return `${t("Nobody has won term {old}.", { old: event.term - 1 })} ${sentenceOf(event)}`;
       }
-      if (step.cause.kind === "timer") return `${t("{id} hears no leader.", { id })} ${sentenceOf(event)}`;
+      if (step.cause.kind === "timer") return `${t("{id} hasn't heard from a leader.", { id })} ${sentenceOf(event)}`;
       break;
     case "SettingChanged":
       // The stage names the rule.
@@ -146,7 +146,7 @@ function describe({ step, drag, followsFailure }, event, run) {
       break;
     case "SteppedDown":
       if (event.said?.key === "because.not_in_configuration") {
-        return t("{id} committed its own removal, and stepped down.", { id });
+        return t("{id} committed its own removal and stepped down.", { id });
       }
       // Two leaders of one term can depose each other.
       if (event.said?.key === "because.other_leader" && run.state && leadersOf(run.state).length === 0) {
@@ -166,7 +166,7 @@ function describe({ step, drag, followsFailure }, event, run) {
         const values = { id, ids: list(event.voters) };
         return state.servers[id].configuration.outgoing_voters.length
           ? t("{id} starts another change, to {ids}.", values)
-          : t("{id} leaves the joint configuration, and proposes {ids} alone.", values);
+          : t("{id} leaves the joint configuration and proposes just {ids}.", values);
       }
       return t("{id} proposes {change}.", { id, change: describeChange(state, id, event.index) });
     case "EntriesAppended": {
@@ -177,7 +177,7 @@ function describe({ step, drag, followsFailure }, event, run) {
       if (state?.servers[id]?.role === "follower" && step.cause.message?.type === "AppendEntries") {
         const last = hasTerms && commandsIn(state, id, event.old + 1, event.new).at(-1);
         return last
-          ? t("{id} is back, and has learned that {command} is committed.", { id, command: nameEntry(last) })
+          ? t("{id} is back and has learned that {command} is committed.", { id, command: nameEntry(last) })
           : null;
       }
       // A restarted leader also passes the entries that were committed before its crash.
@@ -192,7 +192,7 @@ function describe({ step, drag, followsFailure }, event, run) {
         return sentenceOf(event, { indices: what });
       }
       if (entries.length > 0 && !hasTerms) {
-        return t("{id} confirmed {what}.", { id, what: list(entries.map(nameEntry)) });
+        return t("{id} acknowledged {what}.", { id, what: list(entries.map(nameEntry)) });
       }
       if (entries.length > 1) return sentenceOf(event, { indices: t("{n:command|commands}", { n: entries.length }) });
       if (entries.length > 0) {
@@ -214,7 +214,7 @@ function describe({ step, drag, followsFailure }, event, run) {
       const own = step.events.find((one) => one.kind === "SteppedDown");
       if (own && hasTerms) {
         const values = { id, term: state?.servers[id].term ?? own.term, command: nameEntry(lost[0]) };
-        return t("{id} yields to the newer term {term}, and discards {command}.", values);
+        return t("{id} accepts the newer term {term} and discards {command}.", values);
       }
       return sentenceOf(event, { indices: nameEntry(lost[0]) });
     }
@@ -237,7 +237,7 @@ function describe({ step, drag, followsFailure }, event, run) {
       const appended = step.events.find((one) => one.kind === "EntriesAppended");
       const entry = appended && commandsIn(state, appended.server, appended.first_index, appended.last_index).at(-1);
       if (!entry) return null;
-      return t("The client tries again, and sends {command} to {id}.", {
+      return t("The client retries and sends {command} to {id}.", {
         command: nameEntry(entry),
         id: appended.server,
       });
@@ -302,8 +302,8 @@ function describeStart(state) {
 function describeStaleLeaders(event, state) {
   if (event.kind !== "BecameLeader") return "";
   const stale = leadersOf(state).filter(([, { term }]) => term < event.term).map(([id]) => id);
-  if (stale.length > 1) return t("{ids} have not heard of it.", { ids: list(stale) });
-  return stale.length > 0 ? t("{id} has not heard of it.", { id: stale[0] }) : "";
+  if (stale.length > 1) return t("{ids} don't know yet.", { ids: list(stale) });
+  return stale.length > 0 ? t("{id} doesn't know yet.", { id: stale[0] }) : "";
 }
 
 /**
@@ -379,7 +379,7 @@ export function createNewsFinder() {
     if (isCount) return { says, position: item.step.position, alarming: false, isCount };
     // The later elections of a candidate that cannot win are left out, so the sentence must not name a term.
     if (item.event?.kind === "ElectionStarted" && isStandingAgain(item.event, run.state)) {
-      const again = t("{id} asks for votes again and again.", { id: item.event.server });
+      const again = t("{id} keeps asking for votes.", { id: item.event.server });
       return { says: again, position: item.step.position, alarming: false };
     }
     const { position } = item.step;

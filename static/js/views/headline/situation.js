@@ -25,7 +25,7 @@ export const isTrouble = ({ verdict }) => verdict === "stuck" || verdict === "di
  * @param {State} state
  */
 function describeLeaders(state) {
-  if (rivalConfigurations(state).length > 0) return t("The servers use different lists.");
+  if (rivalConfigurations(state).length > 0) return t("The servers use different member lists.");
   const leaders = leadersOf(state);
   if (leaders.length === 0) return t("Nobody leads.");
   const latest = Math.max(...Object.values(state.servers).map(({ term }) => term));

@@ -27,15 +27,15 @@ export function describeOutcome({ sweep, move, end, isPredicting }) {
 function describeMove({ sweep, move, isPredicting }) {
   if (!sweep || !move) return [];
   const action = nameAction(sweep.directive);
-  if (isPredicting) return [t("Drag the {action} to that moment, and press Check.", { action })];
+  if (isPredicting) return [t("Drag the {action} to that moment and press Check.", { action })];
   const band = bandAt(rowOf(sweep, move), move.time_us);
   const run = move.time_us === null
     ? t("This is how the run ends without the {action}.", { action })
     : t("This is how the run ends with the {action} at {seconds} s.", { action, seconds: seconds(move.time_us) });
-  const shortest = move.with_raft ? t("{run} It follows Raft’s rules.", { run }) : run;
+  const shortest = move.with_raft ? t("{run} It follows Raft's rules.", { run }) : run;
   if (!band?.border) return [shortest];
   const values = { run: shortest, from: seconds(band.start_us), to: seconds(band.end_us), event: band.border };
-  return [t("{run} Its band, from {from} s to {to} s, starts with this event: {event}", values), shortest];
+  return [t("{run} Its band runs from {from} s to {to} s and starts with this event: {event}", values), shortest];
 }
 
 /**

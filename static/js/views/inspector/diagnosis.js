@@ -63,7 +63,7 @@ function detailsTemplate({ attempts, drawn, chances, caveats, cures }, vm, send)
       subject: attempts[attempt].server,
       "aria-pressed": String(attempt === drawn),
     });
-  const caption = t("Who would accept each candidate’s log. Votes in brackets are out of reach.");
+  const caption = t("Who would accept each candidate's log. Votes in brackets are out of reach.");
   return html`
     ${attempts.map((attempt, at) => attemptTemplate(attempt, control(at)))}
     <details ?hidden="${chances.length === 0}" ?open="${attempts.length < 2}">
@@ -74,13 +74,13 @@ function detailsTemplate({ attempts, drawn, chances, caveats, cures }, vm, send)
     <h3>${t("What would help?")}</h3>
     ${caveats.map((caveat) => html`<p>${caveat}</p>`)}
     <ul class="diagnosis-cures">${cures.map((cure) => cureTemplate(cure, vm, send))}</ul>
-    ${cures.length > 0 && html`<p class="muted">${t("Each was tried on a copy of the cluster.")}</p>`}
+    ${cures.length > 0 && html`<p class="muted">${t("Each option was tried on a copy of the cluster.")}</p>`}
   `;
 }
 
 /** @param {ViewModel} vm */
 function describeWait(vm) {
-  if (!mayDiagnose(vm)) return t("The answer is not available now.");
+  if (!mayDiagnose(vm)) return t("The answer isn't available right now.");
   return vm.playing ? t("Pause the run to see the answer.") : t("Trying a write on a copy of the cluster…");
 }
 

@@ -1,6 +1,7 @@
 // A message opened up: its fields under the paper's names and, for AppendEntries, the consistency check in both logs.
 // It needs no view model, so any page that loads inspector.css and logs.css can show it.
 
+import { enumeration } from "../../words/punctuation.js";
 import { t, tc } from "../../words/translate.js";
 import { html, icon } from "../../page/html.js";
 import { logCell } from "../../page/symbols.js";
@@ -128,8 +129,8 @@ function caption(id, log, index, wanted) {
       last: log.entries.at(-1)?.index ?? log.snapshot.index,
     })
     : term === 0
-    ? t("{id}’s snapshot covers that index.", { id })
-    : t("{id} has an entry of term {term} there.", { id, term });
+    ? t("{id}'s snapshot covers that index.", { id })
+    : t("{id} has an entry from term {term} there.", { id, term });
   return t("Outlined: prevLogIndex {index}, with prevLogTerm {term}. {has}", { index, term: wanted, has });
 }
 
@@ -190,7 +191,7 @@ export function drawMessage(message, sender, receiver, check = null, isExternal 
       </div>
     `
   );
-  const fields = added.map((pair) => pair.join(" ")).join(", ");
+  const fields = enumeration(added.map((pair) => pair.join(" ")));
   return html`
     <section class="msgcard" aria-label="${t("{type} from {from} to {to}", { type, from, to })}">
       <dl>${rows}</dl>

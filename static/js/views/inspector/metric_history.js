@@ -1,6 +1,7 @@
 // The samples and changes of a run, and the part of them that the Metrics tab shows.
 
 import { describeMove } from "../../raft/move_sentences.js";
+import { withSemicolons } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { countUpTo } from "../fold.js";
 
@@ -76,7 +77,7 @@ function describeSetting(pair) {
  */
 export function describeAction(directive) {
   const [verb, ...words] = directive.split(" ");
-  return verb === "set" ? words.map(describeSetting).join("; ") : describeMove(directive);
+  return verb === "set" ? withSemicolons(words.map(describeSetting)) : describeMove(directive);
 }
 
 /**

@@ -23,12 +23,12 @@ const NUMBER_WORDS = { 5: t("five"), 6: t("six") };
 const CLOSE_CALLS = {
   vote: (/** @type {import("./closest_model.js").Call} */ { server, had, needed, index }) =>
     t(
-      "{server} got {had} of the {needed} votes needed with a log that lacks committed entry {index}. The election restriction stopped it at",
+      "{server} got {had} of the {needed} votes it needed, with a log missing committed entry {index}. The election restriction stopped it at",
       { server, had, needed, index: count(index) },
     ),
   entry: (/** @type {import("./closest_model.js").Call} */ { server, had, needed, index, term }) =>
     t(
-      "Entry {index} of term {term} was on {had} of the {needed} servers that commit it, when {server} removed it at",
+      "Entry {index} from term {term} was on {had} of the {needed} servers needed to commit it when {server} removed it at",
       { index: count(index), term, had, needed, server },
     ),
 };
@@ -175,7 +175,7 @@ export class SafetyTab {
       </details>
       <div class="near" ?hidden="${broken.size > 0}">
         <h3>${t("Closest call")}</h3>
-        <p>${call ? closeCall(call, this.send) : t("Nothing came close yet.")}</p>
+        <p>${call ? closeCall(call, this.send) : t("No close calls yet.")}</p>
       </div>
     `;
     render(content, this.node);
@@ -198,7 +198,7 @@ function summary(vm, broken) {
   const holding = of - NAMED.filter((property) => broken.get(property) === "broken").length;
   const whole = broken.size === 0
     ? t("All {number} properties hold", { number: NUMBER_WORDS[of] ?? of })
-    : t("The {number} main properties hold, a stricter check failed", { number: NUMBER_WORDS[of] ?? of });
+    : t("The {number} main properties hold, but a stricter check failed", { number: NUMBER_WORDS[of] ?? of });
   const failed = vm.failedTest?.branch === vm.branch ? vm.failedTest.says : vm.recorded?.imported?.failed;
   if (failed && broken.size === 0) {
     return html`<p class="saf-h"><b>${t("This run ends in a failed test")}</b><span lang="en">${failed}</span></p>`;

@@ -19,7 +19,7 @@ import { describeVerdict } from "../headline/alarm.js";
 function describeViolation(violation, vm) {
   const { property, position, time_us } = violation;
   const [name, isHarm] = [propertyName(property), isUnsafe(violation)];
-  const warning = property === "liveness" ? t("No progress") : t("Not as in Raft: {says}", { says: name });
+  const warning = property === "liveness" ? t("No progress") : t("Unlike Raft: {says}", { says: name });
   const says = `${violation.says} ${hasHarm(vm) ? "" : riskOf(violation)}`.trim();
   return { title: isHarm ? t("{name} broken", { name }) : warning, says, isHarm, position, time_us };
 }

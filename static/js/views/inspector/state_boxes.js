@@ -1,6 +1,7 @@
 // The boxes of the State tab. A value that the current event changed is marked with a bar, and its old value is struck through.
 
 import { count, formatDuration, numberRange, seconds } from "../../words/numbers.js";
+import { clauses } from "../../words/punctuation.js";
 import { t, tc } from "../../words/translate.js";
 import { classes, html } from "../../page/html.js";
 import { termChip } from "../../page/symbols.js";
@@ -129,7 +130,7 @@ export function persistentBox(server, previous) {
         : t("{vote} on disk", { vote: vote(server.durable_voted_for) }),
     ),
     unknownRow(server, "log", "log[]") ??
-      row("log[]", logRange(server), previous ? was(server, previous, logRange) : null, notes.join(", ")),
+      row("log[]", logRange(server), previous ? was(server, previous, logRange) : null, clauses(notes)),
   );
 }
 
@@ -155,7 +156,9 @@ export function diskBox(server, time_us) {
       t("write {id}", { id: write.id }),
       describeWrite(write),
       null,
-      write.done_at_us === null ? t("waits: the disk takes no writes") : writeTimeLeft(write.done_at_us - time_us),
+      write.done_at_us === null
+        ? t("waiting: the disk isn't taking writes")
+        : writeTimeLeft(write.done_at_us - time_us),
     )
   );
   /** @type {Map<string, {type: string, write: number, to: string[]}>} */
@@ -232,11 +235,10 @@ export function leaderBox(state, id, previous, time_us) {
       ? t("never in term {term}", { term: server.term })
       : tc("state ago", "{seconds} s", { seconds: seconds(age, 2) });
     const { snapshot } = progress;
-    const says = snapshot
-      ? `${progress.mode}, ${
-        t("{offset} of {total:pair|pairs} confirmed", { offset: snapshot.offset, total: snapshot.total })
-      }`
-      : progress.mode;
+    const says = clauses([
+      progress.mode,
+      snapshot && t("{offset} of {total:pair|pairs} acknowledged", { offset: snapshot.offset, total: snapshot.total }),
+    ]);
     return html`
       <tr>
         <td>${follower}${progress.mode !== "replicate" && faint(` ${says}`)}</td>
@@ -258,7 +260,7 @@ export function leaderBox(state, id, previous, time_us) {
     </table>
     <p class="sum">${describeNextCommit(state, id)}</p>
   `;
-  return section(t("Leader’s volatile state"), t("reset on election"), content);
+  return section(t("Leader's volatile state"), t("reset on election"), content);
 }
 
 /**
@@ -283,7 +285,7 @@ const readRoundLabel = (round) => round === null ? "" : t("needs heartbeat round
 
 /** @param {number|null} index */
 const readIndexLabel = (index) =>
-  index === null ? t("waits for its index") : t("index {index}", { index: count(index) });
+  index === null ? t("waiting for its index") : t("index {index}", { index: count(index) });
 
 /**
  * Create the box for other activity: an incoming snapshot, a lease, pending reads and a leadership transfer.
@@ -306,14 +308,14 @@ export function practiceBox(server, time_us) {
   if (lease_until_us !== null) rows.push(row(t("lease"), leaseTimeLeft(lease_until_us - time_us)));
   if (transfer) {
     rows.push(
-      row(t("hands over to"), transfer.target, null, transfer.ordered ? t("TimeoutNow sent") : t("is catching up")),
+      row(t("handing over to"), transfer.target, null, transfer.ordered ? t("TimeoutNow sent") : t("is catching up")),
     );
   }
   for (const read of reads) {
-    const note = [
+    const note = clauses([
       readRoundLabel(read.round),
       read.follower ? tc("state forFollower", "for {id}", { id: read.follower }) : "",
-    ].filter(Boolean).join(", ");
+    ]);
     rows.push(row(t("read of {client}", { client: read.client }), readIndexLabel(read.index), null, note));
   }
   return rows.length > 0 ? box(t("Under way"), "", ...rows) : null;
@@ -324,7 +326,7 @@ function quorumText({ quorums }) {
   const [first, second] = quorums.map(({ needed, voters }) =>
     voters.length > 0 ? t("{yes} of {voters}", { yes: needed, voters: voters.length }) : t("none")
   );
-  return second ? `${t("old {count}", { count: first })}, ${t("new {count}", { count: second })}` : first;
+  return second ? clauses([t("old {count}", { count: first }), t("new {count}", { count: second })]) : first;
 }
 
 /**

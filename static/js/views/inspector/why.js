@@ -128,7 +128,7 @@ export class WhyTab {
       ? t("How {server} decided", { server: why.server })
       : t("Rules applied");
     const bare = t(
-      "This page does not explain this event. In a long trace, only interesting events have explanations. The lab explains every event.",
+      "This page doesn't explain this event. In a long trace, only interesting events have explanations. The lab explains every event.",
     );
     const rules = () => [
       decisions(why.verdicts, heading, why.source ?? ""),
@@ -213,7 +213,7 @@ export class WhyTab {
 }
 
 const answerFirst = () =>
-  html`<p class="why-first muted">${t("Answer first. The causes could give the lesson’s answer away.")}</p>`;
+  html`<p class="why-first muted">${t("Answer first. The causes could give away the lesson's answer.")}</p>`;
 
 /** @param {string} line */
 const drawRecordedLine = (line) =>

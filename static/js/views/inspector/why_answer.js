@@ -42,7 +42,7 @@ function drawMoment(moment, vm, send) {
         says,
       )}</button>
       ${moment.instead ? html`<span class="changed-rule">${t("changed rule")}</span>` : null}
-      ${mayRepeat && link(t("What if I had not?"), whatIf)}${moment.has_why && link(t("And why that?"), why)}
+      ${mayRepeat && link(t("What if I hadn't?"), whatIf)}${moment.has_why && link(t("And why that?"), why)}
       <span class="num faint">${t("{seconds} s", { seconds: seconds(moment.time_us) })}</span>
     </li>
   `;
@@ -73,7 +73,7 @@ function drawOtherRun(change, vm, send) {
   return html`
     <div class="other-run" ?data-tried="${Boolean(other)}">
       <div class="seg" role="group" aria-label="${t("Run on the screen")}">
-        ${side(t("What happened"), false)}${side(other ? t("With Raft’s rule") : t("Try it with Raft’s rule"), true)}
+        ${side(t("What happened"), false)}${side(other ? t("With Raft's rule") : t("Try it with Raft's rule"), true)}
       </div>
       <p role="status">${other && unbroken(end?.says ?? t("Playing the other run…"))}</p>
       ${end?.notes ? html`<small>${unbroken(end.notes)}</small>` : null}

@@ -105,7 +105,7 @@ function voteCaption(theirs, own) {
       termChip(theirs.term),
       older,
       termChip(own.term),
-      t(". The index only breaks ties, so {theirs} and {own} are not compared.", {
+      t(". The index only breaks ties, so {theirs} and {own} aren't compared.", {
         theirs: theirs.index,
         own: own.index,
       }),

@@ -41,15 +41,15 @@ function whyNotCompared(step) {
   const aboutPreVotes = step?.events.some((event) => "message" in event && event.message.type.startsWith("PreVote"));
   if (has("PreVoteStarted") || aboutPreVotes) {
     return t(
-      "Figure 2 has no pre-votes. There, a server whose timer runs out begins a new term at once. This program first asks whether it could win (dissertation §9.6).",
+      "Figure 2 has no pre-votes: a server that times out starts a new term immediately. This program first asks whether it could win (dissertation §9.6).",
     );
   }
   const resigns = step?.events.some((event) => event.kind === "RoleChanged" && event.old === "leader");
   return resigns && has("SteppedDown") && !has("TermChanged")
     ? t(
-      "In Figure 2, a leader steps down only when it sees a newer term. This one saw none. Many programs also step down when no majority answers (CheckQuorum, dissertation §6.2).",
+      "In Figure 2, a leader steps down only when it sees a newer term. This one didn't see one. Many programs also step down when no majority answers (CheckQuorum, dissertation §6.2).",
     )
-    : t("The lab does not compare this event with the paper.");
+    : t("The lab doesn't compare this event with the paper.");
 }
 
 /**

@@ -178,7 +178,7 @@ export class LessonActs {
       const first = id && !this.#isDone(id) ? this.#acts.find((act) => !this.#isDone(act.id)) : null;
       const skips = first && first.id !== id ? first.says : "";
       if (this.#busy) {
-        this.send({ type: "toast", says: t("The last action is still running. Press again when time has stopped.") });
+        this.send({ type: "toast", says: t("The last action is still running. Press again once it stops.") });
       } else if (skips && this.#inOrder) this.send({ type: "toast", says: t("First: {act}", { act: skips }) });
       else if (skips && (this.#open || this.#paused) && this.#warned !== id) {
         this.#warned = id;

@@ -54,7 +54,7 @@ export function createAuthoring(root) {
       const response = await fetch(address);
       if (response.ok) take(await response.json());
     } catch {
-      show(t("The server cannot be reached."), [], false);
+      show(t("The server can't be reached."), [], false);
     }
     setTimeout(poll, POLL_MS);
   }

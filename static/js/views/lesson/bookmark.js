@@ -22,8 +22,8 @@ const keyOf = ({ id, branch }) => `${id} ${branch ?? ""}`;
  */
 const describeLateVerdict = (step, right) =>
   right
-    ? t("The question at step {step} is decided: you were right.", { step })
-    : t("The question at step {step} is decided: it went differently.", { step });
+    ? t("The result for the question at step {step} is in: you were right.", { step })
+    : t("The result for the question at step {step} is in: it went differently.", { step });
 
 export class Bookmark {
   /** The index of the current step. */

@@ -4,6 +4,7 @@ import { button } from "../../page/buttons.js";
 import { classes, html } from "../../page/html.js";
 import { HARMLESS_VERBS } from "../../generated/frames.js";
 import { describeMove } from "../../raft/move_sentences.js";
+import { enumeration } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { areMet } from "./scenario.js";
 import { isPerBranch } from "../question/registry.js";
@@ -25,7 +26,7 @@ const isFault = (line) => !HARMLESS_VERBS.has(line.split(" ")[0]);
 function listOf(lines) {
   const causes = lines.some(isFault) ? lines.filter(isFault) : lines;
   const named = causes.slice(0, MAX_NAMED).map((line) => `“${describeMove(line)}”`);
-  return `${named.join(", ")}${causes.length > MAX_NAMED ? " …" : ""}`;
+  return `${enumeration(named)}${causes.length > MAX_NAMED ? " …" : ""}`;
 }
 
 /**
@@ -34,8 +35,8 @@ function listOf(lines) {
  */
 function aboutQuestion(question, lines) {
   const cause = lines.length > 0
-    ? t("You also did {actions}, so this run does not answer the question.", { actions: listOf(lines) })
-    : t("This run is not the one that the question asks about.");
+    ? t("You also did {actions}, so this run doesn't answer the question.", { actions: listOf(lines) })
+    : t("This isn't the run the question asks about.");
   const isKept = question.state === "locked" && question.chosen !== null && !isPerBranch(question);
   return isKept ? `${cause} ${t("Your answer is kept for the next run.")}` : cause;
 }
@@ -50,7 +51,7 @@ function aboutText(lines, isOwn) {
   const actions = listOf(lines);
   return isOwn
     ? t("You also did {actions}. The text may not match your run.", { actions })
-    : t("This run also has {actions}. The text may not match it.", { actions });
+    : t("This run also includes {actions}. The text may not match it.", { actions });
 }
 
 /** @param {StepStatus} status */

@@ -47,7 +47,7 @@ export function failedTestPanel({ title, says, cause, code, branch, position, en
         ${cause ? lines : null}
         ${button(t("Go to this step"), () => show(position), { look: "sm" })}
       </section>
-      <p class="faint">${t("Your program runs these servers. Go back to any moment, and change what happens next.")}</p>
+      <p class="faint">${t("Your program runs these servers. Go back to any moment and change what happens next.")}</p>
     </div>
     <div class="lesson-nav">${button(t("Play from here"), play, { icon: "play" })}</div>
   `;

@@ -51,7 +51,7 @@ export const attackGoals = (goals) =>
           : html`<span class="vh">${met ? t("Met: ") : t("Open: ")}</span>`}${title}
       </p>
       <p class="late" role="status" ?hidden="${!late && !lost}">
-        ${late ? t("Too late: {why}.", { why: late }) : t("This was broken.")}${" "}${t("Undo, or start again.")}
+        ${late ? t("Too late: {why}.", { why: late }) : t("This was broken.")}${" "}${t("Undo or start again.")}
       </p>
     `
   );

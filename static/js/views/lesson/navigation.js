@@ -85,7 +85,7 @@ function linksAlone({ vm, scenario: { reading, onward } }, save) {
  * @param {boolean} isNext
  */
 const describeWaitingQuestion = (step, isNext) =>
-  isNext ? t("The next step begins with a question.") : t("A question waits at step {step}.", { step });
+  isNext ? t("The next step begins with a question.") : t("There's a question waiting at step {step}.", { step });
 
 /**
  * @param {StepStatus} status

@@ -45,11 +45,11 @@ export function openingNotice({ opensStep, lesson }) {
 export function skippedNotice({ vm, at, farthest, goals, isSkipped, skipped }, go, open) {
   if (isSkipped && at < farthest && vm.role === "control") {
     const isPlayed = goals.some(({ met, is_skipped }) => met && !is_skipped);
-    const says = isPlayed ? t("This step’s question was skipped.") : t("This step was skipped.");
+    const says = isPlayed ? t("This step's question was skipped.") : t("This step was skipped.");
     return notice({ says, link: t("Play it now"), follow: () => open(at) });
   }
   return notice(
-    skipped >= 0 && aboutStep(t("Step {step} is not done on this branch.", { step: skipped + 1 }), skipped, go),
+    skipped >= 0 && aboutStep(t("Step {step} isn't done on this branch.", { step: skipped + 1 }), skipped, go),
   );
 }
 
@@ -112,7 +112,7 @@ export function timeNotice(status, send) {
 export function moveCount({ vm, step, at, interventions }) {
   const [from, until = Infinity] = vm.began?.slice(at) ?? [];
   const says = step.solution && !step.moves?.length && from !== undefined && !vm.recorded &&
-    t("Your moves: {moves}. One solution has {par}.", {
+    t("Your moves: {moves}. One solution takes {par}.", {
       moves: interventions.filter((position) => position > from && position <= until).length,
       par: step.solution.moves,
     });

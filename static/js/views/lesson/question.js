@@ -22,13 +22,13 @@ import { areMet } from "./scenario.js";
  * @import { StepStatus } from "./status.js"
  */
 
-const VERDICTS = { right: t("That is what happened."), wrong: t("That is not what happened.") };
+const VERDICTS = { right: t("That's what happened."), wrong: t("That's not what happened.") };
 
-const PRACTICE = t("Only for practice: you have been past this question before, so it earns no points.");
+const PRACTICE = t("Practice only: you've been past this question before, so it doesn't earn points.");
 
 const CLOSED_HEADINGS = {
   locked: t("Your answer is locked"),
-  chosen: t("Your design is in force"),
+  chosen: t("Your design is in effect"),
   voted: t("Your vote is in"),
   right: t("You were right"),
   wrong: t("It went differently"),
@@ -129,7 +129,7 @@ function stakesOf({ id, state, is_late }, { inAssignment, shownOutcomes, recorde
   if (shownOutcomes?.includes(id)) return { isLate: true };
   const points = inAssignment?.worth?.(id);
   return points
-    ? { cost: t("Points for a right answer: {points}. Skipping earns none.", { points: shownPoints(points) }) }
+    ? { cost: t("Points for a right answer: {points}. You get none if you skip.", { points: shownPoints(points) }) }
     : {};
 }
 
@@ -139,9 +139,9 @@ function stakesOf({ id, state, is_late }, { inAssignment, shownOutcomes, recorde
  */
 const describeLocked = (chosen, later) =>
   chosen
-    ? (later ? t("A later step will show it.") : t("Now see what happens."))
+    ? (later ? t("A later step shows the answer.") : t("Now see what happens."))
     : later
-    ? t("Skipped. A later step will show it.")
+    ? t("Skipped. A later step shows the answer.")
     : t("Skipped. Now see what happens.");
 
 /**
@@ -199,7 +199,7 @@ function drawBriefly(question) {
   const says = answer === null
     ? said
     : chosen !== null && state === "right" && name(chosen) === answer
-    ? t("{answer}, as you said.", { answer })
+    ? t("{answer}, as you predicted.", { answer })
     : [t("{answer}.", { answer }), " ", !isPerBranch(question) && said && html`<span>${said}</span>`];
   return html`<p class="briefly"><small>${prompt}</small>${" "}${says}</p>`;
 }

@@ -6,7 +6,7 @@ import { button } from "../../page/buttons.js";
 import { at } from "../../page/base.js";
 import { shownTimestamp } from "../../words/dates.js";
 import { count, seconds } from "../../words/numbers.js";
-import { clauses } from "../../words/punctuation.js";
+import { clauses, withSemicolons } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { html } from "../../page/html.js";
 
@@ -38,10 +38,10 @@ function describeNodes({ nodes, servers }) {
 /** @param {Recorded["difference"]} difference */
 const describeVerification = (difference) =>
   difference
-    ? t("No. It differs from its replay at event {position}. You see the replay up to there.", {
+    ? t("No. It differs from its replay at event {position}. You see the replay up to that point.", {
       position: count(difference.position),
     })
-    : t("Yes. It was replayed, and every event is the same.");
+    : t("Yes. It was replayed, and every event matches.");
 
 /**
  * @param {ViewModel} vm
@@ -67,7 +67,7 @@ function factsOf({ recorded, edge, origin }) {
       [t("Form"), imported.form],
       [t("Checked"), describeFindings(imported)],
       [t("Servers"), describeNodes(imported)],
-      [t("Not read"), (imported.notes ?? []).join("; ")],
+      [t("Not read"), withSemicolons(imported.notes ?? [])],
     ]
     : [[t("Verified"), describeVerification(difference)]];
   return [
@@ -89,26 +89,26 @@ function introductionOf({ recorded }) {
   const imported = recorded?.imported;
   if (!imported) {
     return t(
-      "A recorded session in one file. Play it, step through it, and ask why anything happened. You cannot change it.",
+      "A recorded session in one file. Play it, step through it, and ask why anything happened. You can't change it.",
     );
   }
   if (imported.command) {
-    return t("{program} ran as real servers, and this is their record.", { program: imported.command });
+    return t("{program} ran as real server processes, and this is their record.", { program: imported.command });
   }
   if (!imported.program) {
     return imported.failed
-      ? t("This run failed a test. {says} Click an event: Why shows what your program decided beside Figure 2.", {
+      ? t("This run failed a test. {says} Click an event, and Why compares your program's decision with Figure 2.", {
         says: imported.failed,
       })
       : t(
-        "The output of another implementation, line by line. Nothing was executed; the log is taken at its word, and checked. Why shows the line behind each event.",
+        "This is another implementation's output, line by line. Nothing was run; the log is checked exactly as written. Why shows the line behind each event.",
       );
   }
   return t(
-    "{program} played these servers, and this is what it did. Press Play on this page, and click anything that happens: Why shows what {program} decided beside Figure 2.",
+    "{program} ran these servers, and this is what it did. Press Play on this page and click any event: Why compares what {program} decided with Figure 2.",
     { program: imported.program },
   ) + (imported.findings
-    ? ` ${t("The checks follow the paper. Red marks show where this program differs, which it may do on purpose.")}`
+    ? ` ${t("The checks follow the paper. Red marks show where this program differs, which may be intentional.")}`
     : "");
 }
 

@@ -144,13 +144,13 @@ export function blockingReason(status, acts) {
   if (missing) {
     return hidesGoals || hidesOpenGoals
       ? t("First do what the text says.")
-      : t("Still to reach: {goal}", { goal: missing.title });
+      : t("Remaining goal: {goal}", { goal: missing.title });
   }
   // The conclusion and the next step assume that the last action has finished playing.
   // The playhead follows the room with a delay, so the figure comes a little after that.
   const isFigureAhead = vm.live && vm.position < (figureOf(step, vm)?.position ?? 0) && !vm.latest && !ending;
   if (at === farthest && acts.begun && (isUnderWay(vm) || isFigureAhead)) {
-    return t("The last action is still running. Press again when time has stopped.");
+    return t("The last action is still running. Press again once it stops.");
   }
   if (at === farthest && acts.next && step.figure && !ending) return t("First: {act}", { act: acts.next });
   // A step without goals may still have a question that only its actions can decide.

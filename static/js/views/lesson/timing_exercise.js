@@ -25,7 +25,7 @@ export function timingExercise({ vm, step, at, ending, isReached }, send) {
   const open = () => send({ type: "open_timing", position, subject, isPredicting: true });
   return html`
     <div class="timing-exercise">
-      <p>${t("What if the {action} came earlier or later? Predict where the outcome changes. This earns no points.", {
+      <p>${t("What if the {action} came earlier or later? Predict where the outcome changes. This isn't graded.", {
         action,
       })}</p>
       ${button(t("Move the {action}", { action }), open)}

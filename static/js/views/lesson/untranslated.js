@@ -30,9 +30,9 @@ export function untranslatedNotice(status) {
   // A lesson that was opened in English may have a translation, which the lab offers in a notice of its own.
   const hasTranslation = !scenario.language && lesson.languages.includes(document.documentElement.lang);
   const says = english.includes(ALL_TEXTS)
-    ? t("This scenario has not been translated yet.")
+    ? t("This scenario hasn't been translated yet.")
     : english.some((path) => path.startsWith(`${step.id}/`)) &&
-      t("Some of this step is in English, because its translation is missing or outdated.");
+      t("Some of this step is in English because its translation is missing or outdated.");
   return html`<p class="elsewhere untranslated" ?hidden="${hasTranslation || !says}">${says}</p>`;
 }
 

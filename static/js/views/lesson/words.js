@@ -45,7 +45,7 @@ export function linkWords(root) {
     const book = name.startsWith("dissertation");
     const [, work] = /^\[(\w+)\]$/.exec(name) ?? [];
     const says = work
-      ? t("A work that this lesson cites. Click for its title.")
+      ? t("A work cited in this lesson. Click for its title.")
       : book
       ? t("A section of the book about Raft. Click for the source.")
       : SECTION_TITLES[name]

@@ -92,7 +92,7 @@ export const isGuaranteed = (state) => state.violations.length === 0 && state.se
  * @param {boolean} isPlain
  */
 export function bandWordings(state, isPlain) {
-  if (isPlain) return [tc("band", "Confirmed")];
+  if (isPlain) return [tc("band", "Acknowledged")];
   const promises = [t("Committed: every future leader has these"), t("Committed: on all future leaders")];
   return [...isGuaranteed(state) ? promises : [], t("Committed")];
 }

@@ -5,7 +5,7 @@
 
 import { committedEntry, committedIn } from "../../raft/committed.js";
 import { namedAuthor } from "../../raft/lamps.js";
-import { list } from "../../words/punctuation.js";
+import { clauses, list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { fullText, heldEntry, isSameEntry, shortText } from "./model.js";
 
@@ -27,7 +27,7 @@ export function captionOf(state, server, entry) {
     return describeChange(configurationBefore(state, server, entry.index), /** @type {Configuration} */ (entry.data));
   }
   const id = entry.kind === "noop" && namedAuthor(state, entry.term);
-  const text = id ? t("{id}’s", { id }) : shortText(entry);
+  const text = id ? t("{id}'s", { id }) : shortText(entry);
   const committed = committedIn(state);
   const original = committed?.repeats[entry.index];
   const known = committed && committedEntry(committed, entry.index);
@@ -39,7 +39,7 @@ export function captionOf(state, server, entry) {
   }
   if (known.failed) return { text, detail: t("no effect"), meaning: t("the comparison failed, so it changed nothing") };
   const meaning = original
-    ? t("a repeat of the request at index {index}, not applied again", { index: original })
+    ? t("a retry of the request at index {index}, not applied again", { index: original })
     : t("an outdated request, not applied");
   return { text, detail: original ? t("#{serial} again", { serial: serial ?? "" }) : t("skipped"), meaning };
 }
@@ -79,7 +79,7 @@ function configurationBefore(state, server, index) {
 export function describeChange(before, after) {
   const { voters, outgoing_voters: outgoing, learners } = after;
   if (outgoing.length > 0) {
-    const meaning = t("joint configuration of the old voters {old} and the new voters {voters}", {
+    const meaning = t("joint configuration with old voters {old} and new voters {voters}", {
       old: list(outgoing),
       voters: list(voters),
     });
@@ -94,17 +94,17 @@ export function describeChange(before, after) {
     : [];
   const ofLearners = before && ofVoters.length === 0 ? changes(before.learners, learners) : [];
   const all = [...ofVoters, ...ofLearners];
-  const parts = [t("configuration with the voters {voters}", { voters: list(voters) })];
+  const parts = [t("configuration with voters {voters}", { voters: list(voters) })];
   if (learners.length > 0) parts.push(t("learning: {learners}", { learners: list(learners) }));
   const promoted = all.length === 1 && before?.learners.find((id) => voters.includes(id));
   if (promoted) {
-    const meaning = [t("the learner {id} becomes a voter", { id: promoted }), ...parts].join(", ");
+    const meaning = clauses([t("learner {id} becomes a voter", { id: promoted }), ...parts]);
     return { text: `↑${promoted}`, detail: t("voter"), meaning };
   }
   return {
     text: all.length === 1 ? all[0] : all.length > 1 ? "C-new" : t("config"),
     detail: ofLearners.length > 0 ? t("learner") : t("{count:voter|voters}", { count: voters.length }),
-    meaning: parts.join(", "),
+    meaning: clauses(parts),
   };
 }
 
@@ -115,7 +115,7 @@ export function describeChange(before, after) {
  * @param {Entry} entry
  */
 export function meaningOf(state, server, entry) {
-  if (entry.kind === "noop") return t("no-op: an empty entry of a new leader");
+  if (entry.kind === "noop") return t("no-op: a new leader's empty entry");
   const { meaning } = captionOf(state, server, entry);
-  return entry.kind === "configuration" ? meaning : [fullText(entry), meaning].filter(Boolean).join(", ");
+  return entry.kind === "configuration" ? meaning : clauses([fullText(entry), meaning]);
 }

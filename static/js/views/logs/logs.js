@@ -335,7 +335,7 @@ class LogMatrix {
     setText(
       this.#empty,
       Object.values(state.servers).some((server) => isUnknown(server, "log"))
-        ? t("The imported log does not show entries")
+        ? t("The imported log doesn't show entries")
         : t("No entries yet"),
     );
     this.#window.setColumns(columns);

@@ -1,6 +1,7 @@
 // The data of the log matrix, derived from the cluster state.
 
 import { FULL_COMMANDS, SHORT_COMMANDS, SPOKEN_COMMANDS } from "../../raft/commands.js";
+import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { committedEntry, committedIn } from "../../raft/committed.js";
 import { keptEntries } from "../../state/store.js";
@@ -232,7 +233,7 @@ export function cellLabel(cell, leader, { text, detail, meaning }) {
   ].filter(Boolean);
   if (cell.isKept) parts.push(t("kept behind the snapshot"));
   if (cell.conflict && leader) parts.push(t("conflicts with {leader}", { leader }));
-  return parts.join(", ");
+  return clauses(parts);
 }
 
 /**

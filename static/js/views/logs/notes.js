@@ -18,7 +18,7 @@ import { isConflicting, lastIndex } from "./model.js";
  */
 
 export const BROKEN_NOTES = {
-  doomed: t("committed, but the leader has another entry"),
+  doomed: t("committed, but the leader has a different entry"),
   overwritten: t("a committed entry was overwritten"),
 };
 
@@ -62,7 +62,7 @@ export const outdatedNote = ({ id, state, doubleCommit }) =>
     ? t("two different entries were committed at index {index}", { index: doubleCommit })
     : isGuaranteed(state) && willBeRepaired(state, id)
     ? t("will be overwritten")
-    : t("another entry was committed there");
+    : t("a different entry was committed there");
 
 /**
  * Return what is special about a log.

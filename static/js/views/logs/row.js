@@ -3,6 +3,7 @@
 import { describeVotes, votesFor } from "../../raft/picking.js";
 import { roleName } from "../../raft/roles.js";
 import { numberRange } from "../../words/numbers.js";
+import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { el, setAttribute, setHidden, setProperty, setText } from "../../page/elements.js";
 import { html, render } from "../../page/html.js";
@@ -285,11 +286,12 @@ function updateCells(node, cells, props, shown) {
     const picked = pick !== undefined && (pick ? t("your pick") : t("may be picked"));
     const isUnaware = index <= (props.band?.end ?? 0) && cell.stage === "stored";
     const fate = broken ? BROKEN_NOTES[broken] : outdated ? outdatedNote(props) : isUnaware && t("committed in fact");
-    const label = [cellLabel(cell, columns.leader, { ...caption, text, detail }), fate, picked, describeVotes(votes)]
-      .filter(
-        Boolean,
-      )
-      .join(", ");
+    const label = clauses([
+      cellLabel(cell, columns.leader, { ...caption, text, detail }),
+      fate,
+      picked,
+      describeVotes(votes),
+    ]);
     fillCell(built, cell.entry.term, look, { text, detail }, label);
     setAttribute(built.node, "title", cell.entry.kind === "configuration" ? caption.meaning : null);
     setProperty(built.node, "--i", String(index - columns.base - 1));

@@ -186,7 +186,7 @@ const headingOf = ({ kind, asker: id, index }, hasRival) =>
     vote: t("Votes counted by {id}", { id }),
     prevote: t("Pre-votes counted by {id}", { id }),
     index: hasRival
-      ? t("Copies of {id}’s entry {index} counted by {id}", { id, index })
+      ? t("Copies of {id}'s entry {index} counted by {id}", { id, index })
       : t("Copies of entry {index} counted by {id}", { id, index }),
     read: t("Replies for a read counted by {id}", { id }),
   })[kind];
@@ -207,7 +207,7 @@ function describeObstacle(id, state) {
   if (missing.length === 0) return [];
   const values = { id, ids: list([...new Set(missing)].sort()) };
   const isHeard = state.links.some(({ from, to, up }) => up && from === id && missing.includes(to));
-  return [isHeard ? t("{id} gets no replies from {ids}.", values) : t("{id} cannot reach {ids}.", values)];
+  return [isHeard ? t("{id} isn't getting replies from {ids}.", values) : t("{id} can't reach {ids}.", values)];
 }
 
 /**

@@ -3,6 +3,7 @@
 
 import { button } from "../../page/buttons.js";
 import { classes, guard, html, mount, render } from "../../page/html.js";
+import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { CHARTS, formatValue, SCALE, STATE_NAMES, STATES } from "./charts.js";
 import { nearest, serversOf, ticksOf, xOf } from "./geometry.js";
@@ -163,9 +164,7 @@ export class Dashboard {
   #slider(charts, index) {
     const { samples, clock = RUN_CLOCK } = this.#shown;
     const values = charts.map((chart) =>
-      `${chart.title}: ${
-        readout(chart, samples[index]).map(([text, named]) => `${named.join(" ")} ${text}`).join(", ")
-      }`
+      `${chart.title}: ${clauses(readout(chart, samples[index]).map(([text, named]) => `${named.join(" ")} ${text}`))}`
     );
     const onInput = (/** @type {{target: HTMLInputElement}} */ { target }) =>
       this.#choose(samples[target.valueAsNumber]);

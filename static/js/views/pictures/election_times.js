@@ -137,7 +137,7 @@ export function createElectionTimes(root) {
   }
 
   function draw() {
-    const caption = t("Share of trials with a new leader, by milliseconds since the crash. Grey: your previous range.");
+    const caption = t("Share of trials with a new leader, by milliseconds since the crash. Gray: your previous range.");
     const content = html`
       <div class="times">
         <b>${t("Election timeout: {range} ms", { range: range() })}</b>
@@ -172,7 +172,7 @@ export function createElectionTimes(root) {
       if (result) return;
       if (!recorded) return void load();
       isOffline = true;
-      result = t("This experiment needs the server, so an offline page cannot run it.");
+      result = t("This experiment needs the server, so an offline page can't run it.");
       draw();
     },
   };

@@ -47,7 +47,7 @@ function writeSpan(write, isLate) {
   const { outcome, result } = write.operation;
   return {
     ...requestTimes(write.operation),
-    group: t("The store, which cannot see the lock"),
+    group: t("The store, which can't see the lock"),
     client: write.client,
     op: "put",
     says: token ? t("writes {value}, token {token}", { value, token }) : t("writes {value}", { value }),

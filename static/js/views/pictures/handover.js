@@ -46,6 +46,6 @@ export function handoverSpans({ steps, position }) {
 export const createHandover = (root) =>
   createTimeChart(root, (vm) => ({
     spans: handoverSpans(vm),
-    empty: t("No leader has transferred its leadership yet."),
-    key: t("Time runs to the right, and is not to scale."),
+    empty: t("No leader has transferred leadership yet."),
+    key: t("Time runs to the right and isn't to scale."),
   }));

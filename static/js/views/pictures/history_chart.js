@@ -25,7 +25,7 @@ import { t, tc } from "../../words/translate.js";
  */
 
 const describeKey = () =>
-  t("Each bar runs from a client's request to its response. Time runs to the right, and is not to scale.");
+  t("Each bar runs from a client's request to its response. Time runs to the right and isn't to scale.");
 
 /**
  * @param {Bar[]} bars

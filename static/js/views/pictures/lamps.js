@@ -26,10 +26,10 @@ function describeEntry(id, { servers }, { lit, authors }) {
   if (!lit.includes(id)) {
     const [[first], [candidate = id]] = [servers[id].log.entries, holders];
     if (first && holders.length === 0) {
-      return t("out: {id} has stored {author}’s first", { id, author: authors[first.term] });
+      return t("out: {id} stored {author}'s entry first", { id, author: authors[first.term] });
     }
     const ids = list(Object.keys(servers).filter((other) => other !== candidate));
-    return t("out: {ids} are ahead, and would not vote for {id}", { ids, id: candidate });
+    return t("out: {ids} are ahead and wouldn't vote for {id}", { ids, id: candidate });
   }
   if (holders.some((holder) => servers[holder].commit_index > 0)) return t("committed");
   if (holders.length === 0) return t("not written yet");
@@ -69,14 +69,14 @@ function countDelivered({ began, figure, steps, position: shown }) {
 function dueMessage(vm, state, { lit, settles }) {
   const oldest = oldestMessage(state);
   if (lit.length < 2 || vm.figure || vm.awaitsAnswer) return null;
-  if (!oldest) return html`<p>${t("No message is on its way. Let a timer run out.")}</p>`;
+  if (!oldest) return html`<p>${t("No messages are in flight. Let a timer expire.")}</p>`;
   const [{ from, to, type }, left] = [oldest, MAX_PASSED - countPassed(vm, oldest.id)];
   const leavesGap = type === "AppendEntries" && (oldest.prev_log_index ?? 0) > state.servers[to].log.entries.length;
   return html`
     <p class="${classes("lamps-due", settles && "warns")}">
       ${t("Oldest, from {from} to {to}: “{says}”", { from, to, says: wordingsOf(oldest, state)[0] ?? type })}<br>
-      ${settles && html`<b>${t("Delivering it now would settle it for {id}.", { id: settles })}</b>${" "}`}
-      ${leavesGap && html`${t("It decides nothing: {id} lacks the entry before it.", { id: to })}${" "}`}
+      ${settles && html`<b>${t("Delivering it now would settle it in favor of {id}.", { id: settles })}</b>${" "}`}
+      ${leavesGap && html`${t("It doesn't decide anything: {id} is missing the previous entry.", { id: to })}${" "}`}
       ${left > 0 ? t("It can wait for {n:more move|more moves}.", { n: left }) : t("It must be delivered next.")}
     </p>
   `;
@@ -113,7 +113,7 @@ function lampsFigure(vm, state, lamps, send) {
     return html`
       <li class="${classes(isLit && "lit")}" data-target="${id}" data-solid>
         <i data-target="${isLit && "lit"}" role="img" aria-label="${isLit ? t("Lamp on") : t("Lamp off")}"></i>
-        <span><b>${t("{id}’s entry", { id })}</b>${" "}<small>${describeEntry(id, state, lamps)}</small></span>
+        <span><b>${t("{id}'s entry", { id })}</b>${" "}<small>${describeEntry(id, state, lamps)}</small></span>
         ${mayShow && button(t("Show how"), show, { look: "sm ghost", icon: "play", subject: id })}
       </li>
     `;
@@ -124,12 +124,14 @@ function lampsFigure(vm, state, lamps, send) {
       <h2>${t("Whose entry can still be first?")}</h2>
       ${!origin && html`<p>${t("Delivered: {n}", { n: countDelivered(vm) })}</p>`}
     </header>
-    <p class="lamps-rules">${t("A leader needs two votes. Nobody votes for a log that is behind its own.")}</p>
+    <p class="lamps-rules">${t(
+      "A leader needs two votes. No server votes for a log that's behind its own.",
+    )}</p>
     <ul>${ids.map(lamp)}</ul>
     ${vm.projector && mayAct && !origin && vm.gestures?.includes("deliver") && projectedMoves(vm, send)}
     <div role="status">
       ${origin
-        ? html`<p>${t("This is one way in which your run could go on.")}</p>${
+        ? html`<p>${t("This is one way your run could continue.")}</p>${
           mayAct && button(t("Back to your run"), back, { look: "primary", icon: "stepb" })
         }`
         : dueMessage(vm, state, lamps)}
@@ -147,7 +149,7 @@ export const createLamps = (root, send) => ({
     const lamps = vm.state && lampsIn(vm.state);
     const content = vm.state && lamps
       ? lampsFigure(vm, vm.state, lamps, send)
-      : html`<p>${t("The lamps need three servers whose messages and timers are moved by hand.")}</p>`;
+      : html`<p>${t("The lamps need three servers with messages and timers controlled by hand.")}</p>`;
     render(html`<div class="lamps">${content}</div>`, root);
   },
 });

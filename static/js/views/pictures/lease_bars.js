@@ -1,6 +1,7 @@
 // A leader's lease and its followers' promises as bars, each divided into the seconds of its server's clock.
 
 import { html } from "../../page/html.js";
+import { clauses } from "../../words/punctuation.js";
 import { t, tc } from "../../words/translate.js";
 
 /**
@@ -48,7 +49,7 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control
    */
   function track(clock, isLeader) {
     const { server, rate, lasts_ms, from_ms, until_ms, ticks_ms, earlier } = clock;
-    if (from_ms === null || until_ms === null) return html`<p>${t("no promise to this leader is left")}</p>`;
+    if (from_ms === null || until_ms === null) return html`<p>${t("no promises to this leader remain")}</p>`;
     const own = pins.filter((each) => each.server === server);
     const isEarly = endsEarly(clock);
     const remark = isLeader
@@ -58,7 +59,7 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control
     const realTime = clocks.some(({ round_trip_ms }) => round_trip_ms > 0)
       ? t("{seconds} s in real time", { seconds: toSeconds(until_ms - from_ms) })
       : t("ends at {seconds} s", { seconds: toSeconds(until_ms) });
-    const caption = [
+    const caption = clauses([
       isLeader
         ? t("lease: {seconds} s on its clock", { seconds: toSeconds(lasts_ms) })
         : t("promise: {seconds} s on its clock", { seconds: toSeconds(lasts_ms) }),
@@ -66,9 +67,7 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control
       t("which ran at ×{rate} until {seconds} s", { rate: earlier.rate, seconds: toSeconds(earlier.until_ms) }),
       is_real_time && realTime,
       isEarly && rate <= 100 && !isOutlasting && tc("promise", "not renewed"),
-    ].filter(
-      Boolean,
-    ).join(", ");
+    ]);
     const seconds = ticks_ms.map((ms, i) =>
       html`<span class="lease-second num" .style="${place(ticks_ms[i - 1] ?? from_ms, ms)}">${
         i === 0 ? t("{seconds} s", { seconds: 1 }) : i + 1
@@ -117,7 +116,7 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control
       leader: clocks[0].server,
     })
     : t(
-      "After each heartbeat, a follower promises to ignore candidates for a time. A clock ×2 runs twice as fast as real time. Round trips are to S1.",
+      "After each heartbeat, a follower promises to ignore candidates for a while. A ×2 clock runs twice as fast as real time. Round trips are to S1.",
     );
   return html`<div class="lease-bars">${rows}${is_real_time && axis}<p class="lease-key">${key}</p></div>`;
 }

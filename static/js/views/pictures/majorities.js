@@ -7,6 +7,7 @@
  */
 
 import { classes, html, icon, keyed, render } from "../../page/html.js";
+import { enumeration } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { arrange, judge, PLACES, pullApart, realGroups } from "./majorities_model.js";
 import { EXAMPLES } from "../../generated/majority_examples.js";
@@ -209,17 +210,19 @@ const withTask = (result, task) => html`${result}<span class="majorities-task">$
  * @param {string[]} titles
  */
 function describeRun({ groups, shared, outcome }, titles) {
-  if (outcome === "apart") return t("The sides share no server, and each can elect its own leader and commit.");
+  if (outcome === "apart") {
+    return t("The sides have no server in common, and each can elect its own leader and commit.");
+  }
   if (outcome === "overlap") {
     return withTask(
       t("A group with a majority can elect a leader and commit."),
-      t("Drag servers up or down: can two groups, separately?"),
+      t("Drag servers up or down: can two separate groups both do that?"),
     );
   }
   const able = titles.find((_, i) => groups[i].decides);
   if (shared.length > 0) return t("Too few voters are running to elect a leader or to commit.");
   return able
-    ? t("{side} can elect a leader and commit. The other side cannot.", { side: able })
+    ? t("{side} can elect a leader and commit. The other side can't.", { side: able })
     : t("Neither side can elect a leader or commit.");
 }
 
@@ -231,12 +234,12 @@ function describeRun({ groups, shared, outcome }, titles) {
 function describeGroups({ groups, shared, outcome }, titles) {
   if (outcome === "apart") {
     return t(
-      "Pulled apart! The groups share no server, so each can elect its own leader and commit different entries.",
+      "Pulled apart! The groups have no server in common, so each can elect its own leader and commit different entries.",
     );
   }
   if (outcome === "overlap") {
     return withTask(
-      t("Both groups can decide, but they share {servers}.", { servers: shared.join(", ") }),
+      t("Both groups can decide, but they share {servers}.", { servers: enumeration(shared) }),
       t("Drag servers up or down to pull them apart."),
     );
   }

@@ -67,6 +67,6 @@ export const createOperations = (root) =>
       spans,
       empty: t("No client has written anything yet."),
       verdict: spans.some(({ isMarked }) => isMarked) &&
-        t("No single server could have given the red answers together."),
+        t("A single server couldn't have given all the red answers."),
     };
   });

@@ -12,7 +12,7 @@ import { ruleSummary } from "../answers/rule_form.js";
  * @param {Question} question
  */
 export const describeTested = ({ ballot, chosen }) =>
-  ballot?.choice === chosen ? t("The class tests what you voted for:") : t("The class tests:");
+  ballot?.choice === chosen ? t("The class is testing your choice:") : t("The class is testing:");
 
 /**
  * @param {Question} question
@@ -24,7 +24,7 @@ export function drawOwnVote({ ballot, chosen, options, repair }, classMarked) {
   const form = repair?.form;
   const blank = form?.blanks.find(({ id }) => id === classMarked);
   const isShared = form && blank && chosenIn(form, choice, blank) === chosenIn(form, chosen, blank);
-  const verdict = right ? t("What you voted for holds") : t("What you voted for fails");
+  const verdict = right ? t("The choice you voted for holds") : t("The choice you voted for fails");
   const isSame = isShared && (right === null || marked === classMarked);
   const answer = form
     ? ruleSummary({ form, rule: choice, marked })

@@ -27,8 +27,8 @@ const DEFAULTS = {
   announce({ prompt, options, candidates }) {
     const answers = options.length || candidates.length;
     return answers > 0
-      ? t("Time waits for your answer. Question: {prompt} {answers:answer|answers}.", { prompt, answers })
-      : t("Time waits for your answer. Question: {prompt}", { prompt });
+      ? t("Paused until you answer. Question: {prompt} {answers:answer|answers}.", { prompt, answers })
+      : t("Paused until you answer. Question: {prompt}", { prompt });
   },
   compare: () => 0,
   recap: () => null,

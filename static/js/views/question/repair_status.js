@@ -8,11 +8,11 @@ import { t } from "../../words/translate.js";
  */
 
 const RUNNING = {
-  replay: t("Your attack, against this repair"),
+  replay: t("Your attack against this repair"),
   search: t("Your turn to break it"),
   attack: t("The lab attacks"),
 };
-const OWN = t("Your attack, against your rule");
+const OWN = t("Your attack against your rule");
 const BROKEN = { replay: t("Your attack still works"), search: t("You broke it"), attack: t("The lab broke it") };
 
 /**
@@ -70,7 +70,7 @@ export function describeTest(question, test, vm) {
   const { state, feedback, disturbed, repair } = question;
   const decision = disturbed ? null : reachedDecision(question, vm);
   if (decision?.position === vm.position && decision.position !== question.position) {
-    return { heading: t("Here the marked choice decides"), says: decision.says };
+    return { heading: t("Here the marked choice matters"), says: decision.says };
   }
   if (repair?.verdict?.accepted && test.is_own) return { heading: t("Your rule stops your attack."), says: feedback };
   if (repair?.verdict) {
@@ -81,10 +81,10 @@ export function describeTest(question, test, vm) {
   if (state === "right") return { heading: t("It holds"), says: feedback };
   if (state === "wrong") return { heading: BROKEN[test.phase], says: feedback };
   if (disturbed) {
-    return { heading: RUNNING[test.phase], says: t("This run is not the one that the question asks about.") };
+    return { heading: RUNNING[test.phase], says: t("This isn't the run the question asks about.") };
   }
   if (test.phase === "search") {
-    return { heading: RUNNING.search, says: t("Cause the same harm in another way, or let the lab try.") };
+    return { heading: RUNNING.search, says: t("Cause the same harm another way, or let the lab try.") };
   }
   if (test.phase === "replay" && isOver(test, vm)) {
     return { heading: t("It survived your attack"), says: t("That was one attack. Will it survive the next?") };

@@ -83,7 +83,9 @@ export function createChallengeCard(send, redraw) {
     }
     if (!success) {
       return vm.violations.some(isUnsafe) &&
-        html`<p>${t("Safety is already broken, but the goal is not reached yet. Go on, or rewind and try again.")}</p>`;
+        html`<p>${
+          t("Safety is broken, but you haven't reached the goal yet. Keep going, or rewind and try again.")
+        }</p>`;
     }
     const label = success.has_decision ? t("Try the same moves against Raft") : t("See the decision");
     const harm = nameHarm(success.harm ?? null);
@@ -93,7 +95,7 @@ export function createChallengeCard(send, redraw) {
           ? t("Goal reached: {goal}", { goal: nameGoal(goal) })
           : success.harm === goal
           ? t("Goal reached. {harm}.", { harm })
-          : t("You have found another harm. {harm}.", { harm })}
+          : t("You found a different kind of harm. {harm}.", { harm })}
       </p>
       <div class="sideacts">${button(label, () => askWhy(success), { look: "sm primary" })}</div>
     `;

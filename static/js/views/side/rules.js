@@ -55,7 +55,7 @@ const watchButton = ({ name, harm }, send, look) =>
 const challengeButton = ({ name, harm }, send) =>
   harm && button(t("Start the challenge"), () => send({ type: "start_challenge", variant: name }), {
     look: "sm primary",
-    title: t("Opens a cluster in which it can be won. Your cluster stays as it is."),
+    title: t("Opens a cluster where you can win the challenge. Your own cluster doesn't change."),
   });
 
 /**
@@ -74,7 +74,7 @@ function variantCard(variant, { enabled, send }, isFirst) {
       ${isFirst && html`<span class="chip">${t("Start with this one")}</span>`}
       <h3>${title}</h3>
       <p>${story}</p>
-      <p class="${harm ? "way-harm" : "faint"}">${harm ? [icon("alert"), harm] : t("No harm to a client is known")}</p>
+      <p class="${harm ? "way-harm" : "faint"}">${harm ? [icon("alert"), harm] : t("No known harm to clients")}</p>
       <div class="sideacts">
         ${challengeButton(variant, send)}
         ${button(isOn ? t("Put it back") : t("Change it here"), change, { look: "sm", "aria-pressed": String(isOn) })}
@@ -120,7 +120,7 @@ function introduction({ book, enabled, send }, challenge) {
     const variant = book.variants[book.suggested];
     return html`
       <h2>${t("Start here")}</h2>
-      <p>${t("Each rule prevents a disaster. Watch how this mistake loses a confirmed write:")}</p>
+      <p>${t("Each rule prevents a disaster. Watch how this mistake loses an acknowledged write:")}</p>
       <p><b>${variant.title}</b></p>
       <div class="sideacts">${watchButton(variant, send, "sm primary")}</div>
     `;
@@ -179,7 +179,7 @@ export function createRules(root, send) {
   }
 
   function panel() {
-    if (hasFailed) return [html`<p>${t("The rules could not be loaded.")}</p>`, button(t("Try again"), load)];
+    if (hasFailed) return [html`<p>${t("The rules couldn't be loaded.")}</p>`, button(t("Try again"), load)];
     if (!book) return null;
     const context = { book, enabled, send, terms: filter.toLowerCase().split(/\s+/) };
     const isShown = (/** @type {Rule} */ rule) => variantsOf(rule).some((name) => isFound(name, rule, context));

@@ -52,7 +52,7 @@ function partsOf(search, send) {
   );
   if (state !== "found" || branch === null) {
     const says = state === "not_found"
-      ? t("{schedules} schedules broke nothing in this cluster. Try another seed, or a larger cluster.", {
+      ? t("{schedules} schedules didn't break anything in this cluster. Try another seed or a larger cluster.", {
         schedules: count(schedules),
       })
       : state === "cancelled"

@@ -19,8 +19,8 @@ const TIMING_LABELS = {
 
 const VERDICT_TEXTS = {
   steady: t("Steady: leaders last, and votes rarely split."),
-  fair: t("Fair: leaders last, and votes split now and then. §5.6 asks for ten times."),
-  slow: t("Restless: timers run out before votes can arrive. §5.6 asks for ten times."),
+  fair: t("Fair: leaders last, and votes split now and then. §5.6 recommends a factor of ten."),
+  slow: t("Unstable: timers expire before votes can arrive. §5.6 recommends a factor of ten."),
   deaf: t("No leader lasts: heartbeats come too late to reset the timers."),
 };
 
@@ -118,7 +118,7 @@ function ownTimeoutFields(servers, script, setScript) {
     const id = `S${number}`;
     const set = withValue((text) => setScript(withOwnTimeout(script, id, text)));
     return html`
-      <label>${id}<input class="input mono" aria-label="${t("Election timeout of {id}", { id })}"
+      <label>${id}<input class="input mono" aria-label="${t("{id}'s election timeout", { id })}"
         .value="${live(ownTimeout(script, id))}" @change="${set}"></label>
     `;
   });
@@ -226,10 +226,10 @@ export function createSetup(root, send) {
 
   function draw() {
     const tip = t(
-      "Change it, or add lines such as “server S1 log=1,1,2”, which “Edit the logs” writes for you. You can drop a .raft or .trace.jsonl file anywhere on the lab.",
+      "Edit the script or add lines such as “server S1 log=1,1,2”, which “Edit the logs” writes for you. You can drop a .raft or .trace.jsonl file anywhere on the lab.",
     );
     const form = html`
-            <p class="narr">${t("Choose, and start. Your current cluster is kept. Use Back to return to it.")}</p>
+            <p class="narr">${t("Choose one and start. Your current cluster is kept. Use Back to return to it.")}</p>
             ${dial(t("Servers"), STOPS.servers, cluster.servers, String, (servers) => change({ servers }))}
             ${timingFields(cluster, change)}
             ${stabilityNote(cluster)}

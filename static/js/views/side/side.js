@@ -64,7 +64,7 @@ export function createSide(lesson, send) {
     Promise.all([load(), fetchSheet("side")]).then(([create]) => {
       panel.view = create(body, send);
       if (last) panel.view.update(last);
-    }, () => render(html`<p>${t("This panel could not be loaded. Close it and try again.")}</p>`, body));
+    }, () => render(html`<p>${t("This panel couldn't be loaded. Close it and try again.")}</p>`, body));
     return panel;
   }
 

@@ -87,7 +87,7 @@ const rowsOf = (meanings, sample) =>
 /** @type {{title: string, rows: {says: string, scene?: Partial<Scene>, extra?: unknown}[]}[]} */
 export const LEGEND = [
   {
-    title: t("Servers, in the colour of their term"),
+    title: t("Servers, in the color of their term"),
     rows: [
       ...rowsOf(LIFELINES, (look) => lifeline(look)),
       { says: t("pale: paused"), scene: lifeline("leader", true) },
@@ -106,14 +106,14 @@ export const LEGEND = [
     title: t("Time"),
     rows: [
       {
-        says: t("the moment that is shown"),
+        says: t("the moment being shown"),
         extra: svg`
           <path class="nowline" d="M54,2V26" />
           <path class="nowpin" d="M48,2H60L54,10Z" />
         `,
       },
       {
-        says: t("quiet time that is folded"),
+        says: t("folded quiet time"),
         extra: svg`
           <g class="fold">
             <path d="M51,0l6,9l-6,9l6,8" />

@@ -41,7 +41,7 @@ export function createStageSwitch(stage, send) {
       // Allow a retry the next time the view is opened.
       loading = null;
       send({ type: "view", view: "ring" });
-      send({ type: "toast", says: t("The space-time view could not be loaded. Try again.") });
+      send({ type: "toast", says: t("The space-time view couldn't be loaded. Try again.") });
       reportError(error);
     });
   }

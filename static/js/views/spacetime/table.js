@@ -6,6 +6,7 @@
 
 import { narrate } from "../../raft/narrate.js";
 import { seconds } from "../../words/numbers.js";
+import { enumeration } from "../../words/punctuation.js";
 import { t, tc } from "../../words/translate.js";
 import { guard, html, mount, render, repeat } from "../../page/html.js";
 import { countUpTo, stepAt } from "../fold.js";
@@ -50,7 +51,7 @@ export function createTable(send) {
     return html`
       <tr aria-current="${selected === position && "true"}">
         <th scope="row" class="num">${seconds(time_us)}</th>
-        <td>${servers.join(", ")}</td>
+        <td>${enumeration(servers)}</td>
         <td><button type="button" @click="${show}">${says}</button></td>
         <td class="faint">${flight}</td>
       </tr>

@@ -51,9 +51,9 @@ export function dropAt(id, at, state, ring) {
   if (!nearest) {
     return { script: moveScript(state, id, null), says: t("Release to cut {id} off", { id }), isAlone: true };
   }
-  if (nearest.isOwn) return { script: "", says: t("Drag it further away to cut it off"), isAlone: false };
+  if (nearest.isOwn) return { script: "", says: t("Drag it farther away to cut it off"), isAlone: false };
   const says = isAlone && sides.length === 2
     ? t("Release to reconnect {id}", { id })
-    : t("Release to move {id} to {other}’s side", { id, other: nearest.side.toSorted()[0] });
+    : t("Release to move {id} to {other}'s side", { id, other: nearest.side.toSorted()[0] });
   return { script: moveScript(state, id, nearest.side), says, isAlone: false };
 }

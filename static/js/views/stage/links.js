@@ -11,6 +11,7 @@ import { linkNote } from "../../input/network_menus.js";
 import { setAttribute, setText, svg } from "../../page/elements.js";
 import { groupsOf, pairId, pairsOf } from "../../raft/links.js";
 import { isRemoved } from "../../raft/status.js";
+import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { formatDuration } from "../../words/numbers.js";
 import { createJoin } from "../keyed.js";
@@ -100,7 +101,7 @@ function drawLink(node, { pair, way, classes, selected, mark }) {
   setAttribute(node, "class", classes);
   setAttribute(hit, "aria-pressed", String(selected));
   if (before?.pair !== pair) {
-    setAttribute(hit, "aria-label", `${t("{a} to {b}", { a: pair.a, b: pair.b })}, ${linkNote(pair)}`);
+    setAttribute(hit, "aria-label", clauses([t("{a} to {b}", { a: pair.a, b: pair.b }), linkNote(pair)]));
   }
   if (before?.pair.look !== pair.look) art.replaceChildren(...createParts(pair));
   const [first, second] = art.children;

@@ -15,6 +15,7 @@ import { classes } from "../../page/html.js";
 import { termClass } from "../../page/term_hues.js";
 import { AHEAD_US } from "../../state/playhead.js";
 import { hidesAnswer, hidesCounts } from "../../state/view_model.js";
+import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { isStepFigure } from "../figure/contents.js";
 import { createDotBatch } from "./dot_batch.js";
@@ -49,11 +50,11 @@ function isPointedAt({ id, entries, from, to }, hover) {
  */
 function ariaLabel(message, state) {
   const { type, from, to, term } = message;
-  const route = `${t("{a} to {b}", { a: from, b: to })}, ${t("term {term}", { term })}`;
+  const route = clauses([t("{a} to {b}", { a: from, b: to }), t("term {term}", { term })]);
   // Where a person names the leader, these messages only announce it.
   return type.startsWith("RequestVote") && state?.settings.variant.includes(MANUAL_FAILOVER)
-    ? `${wordingsOf(message, state)[0]}, ${route}`
-    : `${type}, ${route}, ${describeMessage(message)}`;
+    ? clauses([wordingsOf(message, state)[0], route])
+    : clauses([type, route, describeMessage(message)]);
 }
 
 /**
@@ -263,7 +264,7 @@ export class Messages {
     const heldWordings = (message) => {
       const { fsync_us, disk } = state.servers[message.from];
       if (!(rests || fsync_us || disk === "hangs") || hidesCounts(vm) || !isLabelled(message, vm)) return [];
-      return [message.vote_granted === false ? t("No: waits for the disk") : t("Waits for the disk"), ""];
+      return [message.vote_granted === false ? t("No: waiting for disk") : t("Waiting for disk"), ""];
     };
     const texts = new Map(placed.map((one) => [one, (one.message.id < 0 ? heldWordings : wordings)(one.message)]));
     const isBatched = (/** @type {Placed} */ one) =>

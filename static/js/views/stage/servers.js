@@ -15,6 +15,7 @@ import { changeMarker } from "../../state/unchanged.js";
 import { timerPart } from "../../raft/timers.js";
 import { ROLE_LABELS } from "../../raft/roles.js";
 import { hidesAnswer, hidesCounts } from "../../state/view_model.js";
+import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { setAttribute, setText, svg } from "../../page/elements.js";
 import { termClass } from "../../page/term_hues.js";
@@ -262,7 +263,7 @@ function ariaLabel(id, server, state, vm) {
   const learner = standingOf(id, state) === "learner";
   const tally = tallyAt(id, vm, state);
   const hasVotes = !state.settings.variant.includes(MANUAL_FAILOVER);
-  return [
+  return clauses([
     vm.names[id] ? `${id} ${vm.names[id]}` : id,
     isUnknown(server, "role")
       ? vm.viewpoint ? t("unknown") : t("not in the log")
@@ -290,7 +291,7 @@ function ariaLabel(id, server, state, vm) {
       "": "",
     }[pickLook(vm.picking ?? null, id)],
     describeVotes(votesFor(vm.pickVotes, id)),
-  ].filter(Boolean).join(", ");
+  ]);
 }
 
 export class Servers {

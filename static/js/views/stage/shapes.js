@@ -78,7 +78,7 @@ export function snapshotReplyWordings(reply) {
 export function describeMessage(message) {
   const { type, entries = [], last_included_index: index, offset = 0, done } = message;
   // It is not known yet whether a request that waits has entries.
-  if (type === "AppendEntries" && message.id < 0) return t("waits for the disk");
+  if (type === "AppendEntries" && message.id < 0) return t("waiting for the disk");
   if (isHeartbeat(message)) return t("heartbeat");
   if (type === "InstallSnapshotReply") return snapshotReplyWordings(message)[0];
   if (type === "InstallSnapshot" && index !== undefined) {
@@ -98,9 +98,9 @@ export function describeMessage(message) {
     RequestVoteReply: yes ? t("vote granted") : t("vote refused"),
     AppendEntriesReply: yes ? t("append accepted") : t("append rejected"),
     InstallSnapshot: t("sends its snapshot"),
-    TimeoutNow: t("stand now"),
+    TimeoutNow: t("start an election now"),
     ReadIndex: t("asks for the read index"),
-    ReadIndexReply: yes ? t("may answer the read") : t("does not lead"),
+    ReadIndexReply: yes ? t("may answer the read") : t("isn't the leader"),
   }[type] ?? type;
 }
 

@@ -15,7 +15,7 @@ import { ROLE_LABELS } from "../../raft/roles.js";
 import { hidesCounts, isAsking, isInventing, usesPlainWords } from "../../state/view_model.js";
 import { t, tc } from "../../words/translate.js";
 import { formatDuration } from "../../words/numbers.js";
-import { list } from "../../words/punctuation.js";
+import { enumeration, list } from "../../words/punctuation.js";
 import { figureStart, isAboutOthers, isStepFigure, omits } from "../figure/contents.js";
 import { describePast } from "../figure/earlier.js";
 import { describeCauses } from "../figure/messages.js";
@@ -95,11 +95,11 @@ const line = (look, text, ...shorter) => text ? [{ look, wordings: [text, ...sho
  * @param {ViewModel} vm
  */
 function activityOf({ transfer, lease_until_us, receiving }, vm) {
-  if (transfer) return t("hands over to {id}", { id: transfer.target });
+  if (transfer) return t("handing over to {id}", { id: transfer.target });
   // The others tell what the server is going to do, which is what a question asks.
   if (isAsking(vm)) return null;
   const { time_us } = vm;
-  if (receiving) return t("receives snapshot {index}", { index: receiving.index });
+  if (receiving) return t("receiving snapshot {index}", { index: receiving.index });
   if (lease_until_us === null || lease_until_us <= time_us) return null;
   // Round to tens of milliseconds, so that the text does not flicker.
   return t("lease: {duration} left", {
@@ -182,7 +182,7 @@ function ringLine(id, vm, { servers, settings }) {
   if (!up || !isFirst || !timer?.fires_at_us || id !== Object.keys(servers).at(-1)) return [];
   return line(
     "note",
-    usesPlainWords(vm) ? t("ring: time until it tries to lead") : t("ring: time left until an election"),
+    usesPlainWords(vm) ? t("ring: time until it runs for leader") : t("ring: time left until an election"),
   );
 }
 
@@ -209,7 +209,7 @@ function describeReach(id, state) {
 function describeVote(id, { voted_for, term }, vm) {
   if (voted_for) return t("voted for {who}", { who: voted_for });
   const refused = refusedBy(vm, id, term).ids;
-  return refused.length > 0 ? t("refused {who}", { who: refused.join(", ") }) : null;
+  return refused.length > 0 ? t("refused {who}", { who: enumeration(refused) }) : null;
 }
 
 /** @param {Server} server */
@@ -289,8 +289,10 @@ function voteLines(id, server, vm) {
   const isEarlier = before?.term === server.term && before.voted_for === who && who !== null;
   if (isEarlier && omitsLabel(id, vm)) return [];
   const both = vm.awaitsAnswer ? null : doubleVote(vm, id, server.term);
-  if (both) return line("count", t("voted for {who}", { who: list(both) }), t("voted {who}", { who: both.join(", ") }));
-  const refusal = ids.length > 0 && t("refused {who}", { who: ids.join(", ") });
+  if (both) {
+    return line("count", t("voted for {who}", { who: list(both) }), t("voted {who}", { who: enumeration(both) }));
+  }
+  const refusal = ids.length > 0 && t("refused {who}", { who: enumeration(ids) });
   // Once a server follows the candidate that it refused, their logs change and the reason no longer holds.
   const isOverruled = !vm.figure && ids.includes(server.leader_id ?? "");
   return [
@@ -347,7 +349,7 @@ function subjectLines(id, vm, state, subjects, value, hasTable) {
     ? [...meter, ...count]
     : [];
   const isLogMain = !isFree && subjects.find((subject) => subject !== "client") === "copies";
-  const word = hasTerms ? tc("strip", "committed") : tc("strip", "confirmed");
+  const word = hasTerms ? tc("strip", "committed") : tc("strip", "acknowledged");
   const isAboutStrip = !isInventing(vm) && vm.figure?.notes.some(({ targets }) => targets.includes(`${id}.label`));
   const isInTable = hasTable && (isFree || (isStepFigure(vm) && !isAboutStrip));
   const hasLog = !isUnknown(server, "log") && !has("disk") && !isInTable;
@@ -471,7 +473,7 @@ export function tagOf(id, vm, state, hasTable = false) {
   const isOut = !isBeginner(vm) && !isUnknown(server, "members") && isShownAsRemoved(id, vm, state);
   if (isOut && server.role !== "leader") {
     const status = isWorking(server) && server.role !== "follower"
-      ? line("fault", t("still asks for votes"))
+      ? line("fault", t("still asking for votes"))
       : line("note", !server.up ? t("down") : server.paused ? t("paused") : t("still running"));
     const lines = isBare ? [] : [...commit, ...culprit, ...status, ...name];
     return { ...tag, role: [t("Removed")], isRemoved: true, lines };

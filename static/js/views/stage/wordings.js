@@ -55,7 +55,7 @@ function entriesWordings({ entries = [], from }, state) {
   const within = (/** @type {number} */ most) =>
     [spaced(command), command].find(({ length }) => length <= most) ?? count;
   const id = entries.length === 1 && entry.kind === "noop" && namedAuthor(state, entry.term);
-  return [t("Store {what}", { what: id ? t("{id}’s entry", { id }) : within(MAX_LONG) }), within(MAX_SHORT)];
+  return [t("Store {what}", { what: id ? t("{id}'s entry", { id }) : within(MAX_LONG) }), within(MAX_SHORT)];
 }
 
 /**
@@ -79,7 +79,7 @@ function plainWordings(message, state, isAsked) {
     case "PreVote":
       return [t("Would you vote for me?"), t("Pre-vote?")];
     case "RequestVote":
-      return isNamed ? [t("I am named to lead"), t("I lead")] : [t("Vote for me?"), t("Vote?")];
+      return isNamed ? [t("I was named leader"), t("I lead")] : [t("Vote for me?"), t("Vote?")];
     case "PreVoteReply":
     case "RequestVoteReply":
       return [isNamed ? tc("message", "OK") : yes];

@@ -41,8 +41,8 @@ export const QUESTIONS = {
 };
 
 const FOLLOWER_LABELS = {
-  possible: html`<span class="chip ok">${t("possible beside S1")}</span>`,
-  impossible: html`<span class="chip bad">${t("impossible beside S1")}</span>`,
+  possible: html`<span class="chip ok">${t("possible given S1")}</span>`,
+  impossible: html`<span class="chip bad">${t("impossible given S1")}</span>`,
   undecided: html`<span class="chip">${t("not decided")}</span>`,
 };
 
@@ -99,7 +99,7 @@ function contradictionTemplate({ contradiction, hints = [] }, act) {
     `
   );
   return contradiction && html`
-    <h3 class="start-no">${icon("cross")}${t("Raft cannot reach this state.")}</h3>
+    <h3 class="start-no">${icon("cross")}${t("Raft can't reach this state.")}</h3>
     ${contradiction.reasons.map(({ says }) => html`<p>${says}</p>`)}
     ${offers.length > 0 && html`<ul class="start-offers">${offers}</ul>`}
   `;
@@ -112,12 +112,12 @@ function contradictionTemplate({ contradiction, hints = [] }, act) {
 function originTemplate({ verdict, says = "", run, story = [] }, act) {
   if (verdict === "undecided") {
     return html`
-      <h3>${icon("help")}${t("The lab cannot tell.")}</h3>
+      <h3>${icon("help")}${t("The lab can't tell.")}</h3>
       <p>${says}</p>
     `;
   }
   if (!run) return null;
-  const watch = () => act.watch({ says: t("This run starts with empty logs, and ends with yours."), run, story });
+  const watch = () => act.watch({ says: t("This run starts with empty logs and ends with yours."), run, story });
   const terms = story.map(({ term, says }) => html`<li>${termChip(term)}<span>${says}</span></li>`);
   return html`
     <div class="start-bar">
@@ -163,7 +163,7 @@ function safetyTemplate({ says, losses, undecided }, act) {
   return html`
     <p class="start-summary">${says}</p>
     ${offers.length > 0 && html`<ul class="start-offers">${offers}</ul>`}
-    ${undecided.length > 0 && html`<p>${t("The search has not decided the entries without a mark.")}</p>`}
+    ${undecided.length > 0 && html`<p>${t("The search couldn't decide about the unmarked entries.")}</p>`}
   `;
 }
 

@@ -315,7 +315,7 @@ export class StartEditor {
       </div>
       ${isIdle &&
         html`<p class="muted">${
-          t("Enter the logs of an exam question, or choose a figure of the paper. Then ask one of these questions.")
+          t("Enter the logs from an exam question, or choose a figure from the paper. Then ask one of these questions.")
         }</p>`}
     `;
   }

@@ -4,6 +4,7 @@
 /** @import { Unreadable } from "./pasted/line.js" */
 
 import { html } from "../../page/html.js";
+import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { MAX_ENTRIES, MAX_SERVERS, MAX_TERM, nameOf } from "./draft.js";
 
@@ -13,40 +14,43 @@ import { MAX_ENTRIES, MAX_SERVERS, MAX_TERM, nameOf } from "./draft.js";
  */
 export function describeProblem({ kind, line, name, index, word }) {
   const says = {
-    word: t("“{word}” is no term from 1 to {highest}.", { word, highest: MAX_TERM }),
-    hole: t("This cell is empty, but a later one is not. A Raft log has no holes: fill it in, or remove the rest."),
-    several: t("“{word}” is several terms in one cell. Use one separator, or name the columns in a header.", { word }),
+    word: t("“{word}” isn't a term from 1 to {highest}.", { word, highest: MAX_TERM }),
+    hole: t("This cell is empty, but a later one isn't. A Raft log can't have gaps: fill it in, or remove the rest."),
+    several: t("“{word}” puts several terms in one cell. Use one kind of separator, or name the columns in a header.", {
+      word,
+    }),
     digits: t("“{word}” may be one term or several. Put spaces between terms, or write t{word} for one.", { word }),
-    pair: t("It is unclear which number of “{word}” is the term. Write only the terms.", { word }),
-    unnamed: t("It is unclear whose terms “{word}” are. Begin each log with a name, such as “S1:”.", { word }),
+    pair: t("It's unclear which number in “{word}” is the term. Write only the terms.", { word }),
+    unnamed: t("It's unclear which server “{word}” belongs to. Start each log with a name, such as “S1:”.", { word }),
     indices: t(
       "“{word}” may be the indices or a log. Put “index” before it, or a name such as “S1:” before each log.",
       { word },
     ),
-    numbering: t("The rows begin with {word}. If these number the servers, put a colon after each.", { word }),
+    numbering: t("The rows start with {word}. If those are server numbers, put a colon after each one.", { word }),
     blank: t("This row is empty. Write “-” for an empty log, or remove the row."),
     twice: t("This server already has a log."),
     conflict: t("“{word}” contradicts another remark about this server.", { word }),
     vote: t("The vote is for {word}, which has no row.", { word }),
-    header: t("The indices are “{word}”, but a log begins at index 1 and leaves none out.", { word }),
-    excerpt: t("These logs begin at index {word}. If all servers agree before it, they can be numbered from 1.", {
-      word,
-    }),
-    cases: t("Several cases seem to stand side by side. Enter one case at a time."),
+    header: t("The indices are “{word}”, but a log starts at index 1 and can't skip any.", { word }),
+    excerpt: t(
+      "These logs start at index {word}. If all servers agree before that, you can renumber from 1.",
+      { word },
+    ),
+    cases: t("This looks like several cases side by side. Enter one case at a time."),
     brackets: t(
-      "Is “{word}” an entry, or the server’s term? Put all entries in the brackets, or write “term {word}”.",
+      "Is “{word}” an entry, or the server's term? Put all entries in the brackets, or write “term {word}”.",
       { word },
     ),
     lone: t("Is “{word}” two entries, or one with its index? Write only the terms, without brackets.", { word }),
-    beyond: t("“{word}” comes after the last index of the header.", { word }),
-    columns: t("It is unclear which column has which log. Write one row for each server, such as “S1: 1 1 2”."),
+    beyond: t("“{word}” comes after the last index in the header.", { word }),
+    columns: t("It's unclear which column holds which log. Write one row for each server, such as “S1: 1 1 2”."),
     none: t("No log was found. Write one row for each server, such as “S1: 1 1 2”."),
     long: t("A log has at most {count} entries here.", { count: MAX_ENTRIES }),
     many: t("A cluster has at most {count} servers.", { count: MAX_SERVERS }),
     size: t("The text is too long. Paste only the logs."),
   }[kind];
   const place = [line && t("Line {line}", { line }), name, index && t("index {index}", { index })].filter(Boolean);
-  return place.length > 0 ? t("{place}: {says}", { place: place.join(", "), says }) : says;
+  return place.length > 0 ? t("{place}: {says}", { place: clauses(place), says }) : says;
 }
 
 /**
@@ -85,9 +89,10 @@ export function readingTemplate(reading) {
         ${headers.map((line) => html`<li><b>${t("Line {line}", { line })}</b> ${t("the header")}</li>`)}
         ${firstIndex > 1 &&
           html`<li>${t("Renumbered: your index {index} is index 1 here.", { index: firstIndex })}</li>`}
-        ${firstIndex === 0 && html`<li>${t("Your indices begin at 0. Each is one higher here, as in the paper.")}</li>`}
+        ${firstIndex === 0 &&
+          html`<li>${t("Your indices start at 0. Here each is one higher, as in the paper.")}</li>`}
         ${reading.rows.some(({ commands }) => commands) &&
-          html`<li>${t("The commands are compared. A run has other commands in their place.")}</li>`}
+          html`<li>${t("The commands are compared, but a run uses different commands in their place.")}</li>`}
         ${servers.map((_, at) => describeServer(reading, at))}
       </ul>
     </section>

@@ -20,7 +20,7 @@ const isSandbox = (vm) =>
  */
 function createTimerMenu(send, current) {
   const options = { look: "sm", icon: "clock", "aria-haspopup": "menu" };
-  const opener = mount(button(t("Choose who stands for election"), () => popup.toggle(), options));
+  const opener = mount(button(t("Choose who starts an election"), () => popup.toggle(), options));
   const popup = createPopup(opener, "timers", document.getElementById("overlay") ?? document.body);
 
   /**
@@ -38,12 +38,14 @@ function createTimerMenu(send, current) {
     const items = running.map(([id, { role }]) =>
       role === "leader"
         ? item(t("{id} sends a heartbeat", { id }), `heartbeat ${id}`)
-        : item(t("{id} stands for election", { id }), `timeout ${id}`)
+        : item(t("{id} starts an election", { id }), `timeout ${id}`)
     );
     const release = item(t("Let the timers run"), "set timers=auto");
     popup.fill(t("Timers"), html`<ul role="none">${items}</ul>`, html`<ul role="none">${release}</ul>`);
   };
-  return mount(html`<p class="log-timers" hidden>${opener}<span class="faint">${t("The timers wait.")}</span></p>`);
+  return mount(
+    html`<p class="log-timers" hidden>${opener}<span class="faint">${t("The timers are paused.")}</span></p>`,
+  );
 }
 
 /**
@@ -82,7 +84,7 @@ export function createStartLogs(logs, send, watch) {
     const loaded = await Promise.all([import("./editor.js"), fetchSheet("start_logs"), fetchSheet("vote_table")]).catch(
       () => null,
     );
-    if (!loaded) return send({ type: "toast", says: t("The server cannot be reached.") });
+    if (!loaded) return send({ type: "toast", says: t("The server can't be reached.") });
     if (!vm?.state) return;
     if (vm.playing) send({ type: "pause" });
     panel.showModal();

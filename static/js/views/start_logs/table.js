@@ -77,7 +77,7 @@ function logFields({ log }, place, act, marks) {
     const safety = marks.safe.includes(at + 1) ? "safe" : marks.unsafe.includes(at + 1) && "unsafe";
     return html`
       <input class="start-entry ${termClass(term)}" inputmode="numeric" maxlength="3" data-index=${at + 1}
-        aria-label=${t("Term of entry {index} of {id}", { index: at + 1, id })}
+        aria-label=${t("Term of {id}'s entry {index}", { index: at + 1, id })}
         aria-invalid=${marks.invalid.includes(at + 1) && "true"} data-safety=${safety} title=${safety &&
           SAFETY_LABELS[safety]}
         .value=${live(String(term))} @focus=${selectAll} @click=${selectAll}
@@ -103,18 +103,18 @@ function serverFields(rows, place, act, marks) {
   const [row, id] = [rows[place], nameOf(place)];
   const candidates = rows.map((_, other) => nameOf(other));
   return html`
-    <input class="input" inputmode="numeric" maxlength="3" aria-label=${t("Term of {id}", { id })}
+    <input class="input" inputmode="numeric" maxlength="3" aria-label=${t("{id}'s term", { id })}
       aria-invalid=${invalid("term")} placeholder=${highestTerm(rows)} .value=${live(
         String(row.term ?? ""),
       )} @focus=${selectAll}
       @input=${(/** @type {Event} */ event) => act.change(place, { term: numberIn(event) })}>
-    <select class="input" aria-label=${t("Vote of {id}", { id })} aria-invalid=${invalid("voted_for")}
+    <select class="input" aria-label=${t("{id}'s vote", { id })} aria-invalid=${invalid("voted_for")}
       @change=${(/** @type {Event} */ event) => act.change(place, { voted_for: inputOf(event).value || null })}>
       ${[null, ...candidates].map((name) =>
         html`<option value=${name ?? ""} .selected=${live(name === row.voted_for)}>${name ?? "–"}</option>`
       )}
     </select>
-    <input class="input" inputmode="numeric" maxlength="2" aria-label=${t("commitIndex of {id}", { id })}
+    <input class="input" inputmode="numeric" maxlength="2" aria-label=${t("{id}'s commitIndex", { id })}
       aria-invalid=${invalid("commit")} placeholder="0" .value=${live(String(row.commit || ""))} @focus=${selectAll}
       @input=${(/** @type {Event} */ event) => act.change(place, { commit: numberIn(event) ?? 0 })}>
     <label class="start-down">

@@ -10,21 +10,21 @@ import { t } from "../../words/translate.js";
 
 /** The suggestions, in an order in which each one prepares the next. */
 export const SUGGESTIONS = [
-  { id: "elect", title: t("See a leader elected"), how: t("Try: press Play, and watch the timers.") },
-  { id: "write", title: t("Get a write acknowledged"), how: t("Try: press Write, and watch the logs.") },
+  { id: "elect", title: t("See a leader elected"), how: t("Try: press Play and watch the timers.") },
+  { id: "write", title: t("Get a write acknowledged"), how: t("Try: press Write and watch the logs.") },
   { id: "stale", title: t("Make a leader stale"), how: t("Try: drag the leader away from the others.") },
   { id: "heal", title: t("Heal the network"), how: t("Try: drag the old leader back.") },
-  { id: "crash", title: t("Replace a crashed leader"), how: t("Try: click the leader, and crash it.") },
-  { id: "why", title: t("Ask why"), how: t("Try: click “Why?” beside the sentence above.") },
+  { id: "crash", title: t("Replace a crashed leader"), how: t("Try: click the leader and crash it.") },
+  { id: "why", title: t("Ask why"), how: t("Try: click “Why?” next to the sentence above.") },
   {
     id: "move",
     title: t("Move a fault in time"),
     how: t("Try: click a fault in the timeline, then “Earlier or later?”."),
   },
   { id: "split", title: t("Split a vote"), how: t("Try: pause, time out two followers, and play.") },
-  { id: "fork", title: t("Change the past"), how: t("Try: rewind, and do something else there.") },
+  { id: "fork", title: t("Change the past"), how: t("Try: rewind and do something different.") },
   { id: "compare", title: t("Compare two branches"), how: t("Try: press Compare to see both histories.") },
-  { id: "break", title: t("Break a rule"), how: t("Try: break a rule, and find what goes wrong.") },
+  { id: "break", title: t("Break a rule"), how: t("Try: break a rule and see what goes wrong.") },
 ];
 
 /**
@@ -44,7 +44,7 @@ function prerequisiteOf(id, state, isBegun) {
   if (id === "why" && isStalled(state)) return t("Try: ask why there is no progress.");
   if (["why", "fork", "compare"].includes(id) && state.position === 0) return SUGGESTIONS[0].how;
   if (!(id in SERVERS_NEEDED)) return null;
-  if (Object.keys(state.servers).length < SERVERS_NEEDED[id]) return t("Try: add servers, until there are three.");
+  if (Object.keys(state.servers).length < SERVERS_NEEDED[id]) return t("Try: add servers until there are three.");
   const isSplit = groupsOf(state).length > 1;
   if (id === "heal" && isSplit) {
     const isLeaderAway = leadersOf(state).some(([leader]) => !groupsOf(state)[0].includes(leader));
@@ -56,14 +56,14 @@ function prerequisiteOf(id, state, isBegun) {
     return t("Try: ask why there is no progress.");
   }
   if (isBegun) return null;
-  if (id === "heal") return t("Try: drag a server away, and then back.");
+  if (id === "heal") return t("Try: drag a server away and then back.");
   if (!["stale", "crash"].includes(id)) return null;
   if (!leaderOf(state)) return t("Try: play until there is a leader.");
   // The other servers must be able to elect a successor.
   const voters = Object.keys(state.servers).filter((one) => membershipStatus(state, one) === "voter");
   const ready = voters.filter((one) => isRunning(state.servers[one]) && availability?.group.includes(one));
   if (ready.length - 1 > voters.length / 2) return null;
-  if (voters.length < SERVERS_NEEDED[id]) return t("Try: add servers, until there are three.");
+  if (voters.length < SERVERS_NEEDED[id]) return t("Try: add servers until there are three.");
   return t("Try: bring back the servers that are down or cut off.");
 }
 
@@ -84,8 +84,8 @@ export function instruction({ id, how }, state, isBegun, isPlaying) {
   }
   const first = prerequisiteOf(id, state, isBegun);
   if (first) return first;
-  if (id === "elect" && leaderOf(state)) return t("Try: click the leader, and crash it.");
-  if (!isPlaying) return isBegun ? t("Now press Play, and watch what happens.") : how;
+  if (id === "elect" && leaderOf(state)) return t("Try: click the leader and crash it.");
+  if (!isPlaying) return isBegun ? t("Now press Play and watch what happens.") : how;
   if (id === "elect") return t("Now watch what the servers do.");
   return !isBegun ? how : id === "heal" ? t("Now watch its log.") : t("Now watch what the servers do.");
 }

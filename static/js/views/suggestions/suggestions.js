@@ -94,7 +94,7 @@ export function createSuggestions(stage, send, actions) {
     const next = stays ? SUGGESTIONS[picked.at] : SUGGESTIONS.find(({ id }) => !met.has(id));
     const says = next && state
       ? instruction(next, state, Boolean(begun[next.id]) && !met.has(next.id), playing)
-      : t("You have tried everything on the list.");
+      : t("You've tried everything on the list.");
     fits = says !== null;
     shown = next?.id ?? "";
     plays = says === SUGGESTIONS[0].how;

@@ -28,7 +28,7 @@ const spanning = ({ placeOf }, from_us, to_us) =>
  * @param {Sweep} sweep
  */
 export const nameRow = ({ with_raft }, { rows }) =>
-  rows.length > 1 && !with_raft ? t("Changed rule") : t("Raft’s rules");
+  rows.length > 1 && !with_raft ? t("Changed rule") : t("Raft's rules");
 
 /**
  * @param {Sweep} sweep

@@ -11,6 +11,7 @@ import { nameAction } from "../../raft/timing.js";
 import { isSameMove, ownMove, rowOf } from "../../state/timing.js";
 import { isFreePlay } from "../../state/view_model.js";
 import { seconds } from "../../words/numbers.js";
+import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { describeOutcome } from "../headline/timing_lines.js";
 import { drawRows, nameRow, percent } from "./bands.js";
@@ -114,7 +115,7 @@ function drawTrack(timing, gestures, send, goal) {
         <div role="slider" tabindex="0" @keydown="${gestures.key}"
           aria-label="${t("Time of the {action}", { action: nameAction(sweep.directive) })}"
           aria-valuemin="${seconds(start_us)}" aria-valuemax="${seconds(end_us)}" aria-valuenow="${seconds(time_us)}"
-          aria-valuetext="${spoken.filter(Boolean).join(", ")}">◂ ${time} ▸</div>
+          aria-valuetext="${clauses(spoken)}">◂ ${time} ▸</div>
       </div>
     </div>
   `;
@@ -132,7 +133,7 @@ function withoutBands(sweep, now_us) {
   const event = sweep.events.findLast(({ time_us }) => time_us <= now_us)?.says;
   const says = event
     ? t("The last event before this moment: {event}", { event })
-    : t("Drag to the right to pass the events one by one.");
+    : t("Drag right to step through the events one by one.");
   const band = {
     ...row.bands[0],
     end_us: row.bands[row.bands.length - 1].end_us,
@@ -177,7 +178,7 @@ export function createStrip(timeline, send) {
         <h2>${t("{action}: earlier or later?", { action: describeMove(sweep.directive, vm.state) })}</h2>
         ${!isPredicting && [drawSubjects(sweep, send), drawWithout(ready, send)]}
         <small>${!isPredicting && describeCoverage(ready)}<span>${" "}${!isPredicting &&
-          t("Drag the handle, or press a band.")}</span></small>
+          t("Drag the handle or press a band.")}</span></small>
         <div class="timing-buttons">${drawButtons(vm, ready, send)}</div>
         ${close}
       </header>

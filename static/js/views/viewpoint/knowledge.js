@@ -126,8 +126,8 @@ function describeLeading(seen, id) {
   const { index, circles } = committable ?? first;
   const [{ yes, needed }, joint] = circles;
   return joint || !committable || yes >= needed
-    ? t("It cannot commit entry {index} yet.", { index })
-    : t("It knows of {yes:copy|copies} of entry {index}, and needs {needed} to commit it.", { yes, index, needed });
+    ? t("It can't commit entry {index} yet.", { index })
+    : t("It knows of {yes:copy|copies} of entry {index} and needs {needed} to commit it.", { yes, index, needed });
 }
 
 /**
@@ -138,7 +138,7 @@ function describeLeading(seen, id) {
 export function describeKnowledge(seen, id) {
   const { up, role, term, leader_id, voted_for, configuration: { voters, outgoing_voters } } = seen.servers[id];
   if (!up) return t("{id} is down. It knows only what is on its disk.", { id });
-  if (voters.length === 0) return t("{id} knows no voters yet.", { id });
+  if (voters.length === 0) return t("{id} doesn't know of any voters yet.", { id });
   const values = { id, term, n: new Set([...voters, ...outgoing_voters]).size };
   // Where a person names the leader, nobody is a voter.
   if (leader_id && leader_id !== id && seen.settings.variant.includes(MANUAL_FAILOVER)) {
@@ -147,13 +147,15 @@ export function describeKnowledge(seen, id) {
   if (role === "leader") {
     return `${t("{id} leads term {term}, with {n:voter|voters}.", values)} ${describeLeading(seen, id)}`;
   }
-  if (role === "pre_candidate") return t("{id} hears no leader, and asks whether it would get the votes.", values);
+  if (role === "pre_candidate") {
+    return t("{id} hasn't heard from a leader and is asking if it could win.", values);
+  }
   if (role === "candidate") {
     const granted = [...election(seen, id).circles.flatMap(({ stands }) => [...stands])].filter(([, stand]) =>
       stand === "yes"
     );
     const who = list([...new Set(granted.map(([voter]) => voter))]);
-    return t("{id} asks {n:voter|voters} for their votes in term {term}. So far it has those of {who}.", {
+    return t("{id} is asking {n:voter|voters} for their votes in term {term}. So far it has votes from {who}.", {
       ...values,
       who,
     });
@@ -162,6 +164,6 @@ export function describeKnowledge(seen, id) {
     return t("{id} follows {leader} in term {term}, with {n:voter|voters}.", { ...values, leader: leader_id });
   }
   return voted_for
-    ? t("{id} has voted for {who} in term {term}, and knows no leader.", { ...values, who: voted_for })
-    : t("{id} knows no leader in term {term}.", values);
+    ? t("{id} voted for {who} in term {term} and doesn't know of a leader.", { ...values, who: voted_for })
+    : t("{id} doesn't know of a leader in term {term}.", values);
 }

@@ -108,7 +108,7 @@ function assignmentForm(draft, saved, showsAll = false) {
   function titleField() {
     const proposed = options?.title?.().slice(0, MAX_TITLE) ?? "";
     if (state.title === lastProposed) state.title = lastProposed = proposed;
-    const hint = t("Students see it, and it names the column in exports.");
+    const hint = t("Students see this title, and it's the column name in exports.");
     return field(t("Title"), state, "title", { required: true, maxlength: MAX_TITLE, hint });
   }
 
@@ -117,7 +117,7 @@ function assignmentForm(draft, saved, showsAll = false) {
       options?.view(draw) ?? muted(describeLesson(draft.options)),
       kind === "quiz" &&
       hint(
-        t("Unless you supervise it, a quiz is open-book: students can look things up, and try a problem in the sandbox. Puzzles allow trial and error, because the lab says when the goal is reached."),
+        t("Unless you supervise it, a quiz is open-book: students can look things up and try a problem in the sandbox. Puzzles allow trial and error because the lab says when the goal is reached."),
       ),
       dates?.dueField(),
       titleField(),
@@ -156,7 +156,7 @@ function actions({ course, isOwner }, { id, kind, title, state }) {
   const path = `/assignments/${id}`;
   const deletion = {
     title: t("Delete “{title}”?", { title }),
-    text: t("All work and grades for this assignment are deleted for good."),
+    text: t("All work and grades for this assignment will be permanently deleted."),
     submit: t("Delete the assignment"),
   };
   const leave = course.is_implicit ? () => location.replace(at("/classroom")) : showList;

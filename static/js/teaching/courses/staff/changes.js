@@ -8,6 +8,7 @@ import { shownTimestamp } from "../../../words/dates.js";
 import { html, mount } from "../../../page/html.js";
 import { IDENTIFIER_LABELS, IDENTITY_OPTIONS, KIND_LABELS, STAFF_ROLES } from "../labels.js";
 import { shownPoints } from "../../../words/numbers.js";
+import { clauses, withSemicolons } from "../../../words/punctuation.js";
 import { t, tc } from "../../../words/translate.js";
 import { api, draw, reporting } from "../page.js";
 import { backLink, emptyList, factLine } from "../templates.js";
@@ -55,7 +56,7 @@ const FIELDS = {
   ends: t("Last day"),
   time_zone: t("Time zone"),
   asks: t("Students identify themselves by"),
-  self_enrol: t("Open to students who are not on the roster"),
+  self_enrol: t("Open to students who aren't on the roster"),
   dropped: t("Dropped"),
   late_per_day: t("Late penalty, % per day"),
   kind: t("Kind"),
@@ -81,9 +82,9 @@ function formatValue(name, value) {
   if (value === null || value === undefined || value === "") return "";
   if (typeof value === "boolean") return value ? t("yes") : t("no");
   if (typeof value === "number") return DATES.has(name) ? shownTimestamp(value) : shownPoints(value);
-  if (Array.isArray(value)) return value.map((item) => formatValue(name, item)).join("; ");
+  if (Array.isArray(value)) return withSemicolons(value.map((item) => formatValue(name, item)));
   if (typeof value === "object") {
-    return Object.entries(value).map(([key, item]) => `${key} ${formatValue(key, item)}`).join(", ");
+    return clauses(Object.entries(value).map(([key, item]) => `${key} ${formatValue(key, item)}`));
   }
   return String(NAMED_VALUES[name]?.[String(value)] ?? value);
 }

@@ -12,7 +12,7 @@ import { t } from "../../../words/translate.js";
 
 const SUGGESTED_PENALTY = 10;
 const LATE_RULES = {
-  refused: t("Late work is not accepted"),
+  refused: t("Late work isn't accepted"),
   penalty: t("Late work loses points"),
   full: t("Late work gets full points"),
 };
@@ -84,10 +84,10 @@ export function dateFields(dates, isNew) {
   function dueField() {
     const dueAt = editedDate(state.due, dates.due);
     const passed = dueAt !== null && dueAt * 1000 < Date.now() && (isNew || dueAt !== dates.due) &&
-      t("This date has passed. Students without work will be missing at once, and later work will be late.");
+      t("This date has passed. Students with no work will immediately be marked missing, and any new work will be late.");
     return dateField(t("Due"), state, "due", {
       required: isQuiz,
-      hint: isQuiz ? t("The quiz closes then, and shows its feedback.") : t("If empty, no work is late."),
+      hint: isQuiz ? t("The quiz closes at that time and shows its feedback.") : t("If empty, work is never late."),
       after: html`<p class="field-h field-warning" role="status">${passed}</p>`,
     });
   }
@@ -118,11 +118,11 @@ export function dateFields(dates, isNew) {
         }),
       ),
       dates.kind === "project" &&
-        hint(t("Scores from Gradescope are imported even if they are late, with the penalty if there is one.")),
+        hint(t("Scores from Gradescope are imported even if they are late, and any late penalty applies.")),
       !isNew && hasRule("refused") && hint(
         dates.kind === "project"
-          ? t("If you move the due date before a hand-in, that hand-in earns nothing.")
-          : t("If you move the due date before work that was already done, that work still counts."),
+          ? t("If you move the due date to before a hand-in, that hand-in earns nothing.")
+          : t("If you move the due date to before some work was done, that work still counts."),
       ),
     );
   const initial = values();

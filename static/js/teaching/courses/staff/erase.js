@@ -27,11 +27,11 @@ export async function openErase({ id, label: name }) {
   openDialog(t("Erase {name}?", { name }), {
     fields: () => [
       muted(t(
-        "Their roster entry and all their work are deleted for good. Their name stays only where somebody else typed it, such as in a comment, and on changes that they made as a presenter. To keep the work, mark them as dropped instead.",
+        "Their roster entry and all their work will be permanently deleted. Their name remains only where someone else typed it, such as in a comment, and on changes they made as a presenter. To keep the work, mark them as dropped instead.",
       )),
       matches.length > 0 && fieldset(
         t("Is this the same person?"),
-        hint(t("Only the name matches. Those whom you tick are erased too, and the others stay.")),
+        hint(t("Only the name matches. Anyone you select is erased too, and the others are kept.")),
         matches.map((each) => checkbox(describe(each), confirmed, each.member)),
       ),
     ],

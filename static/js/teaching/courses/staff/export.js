@@ -19,7 +19,7 @@ import { api, say } from "../page.js";
 /** @param {Column} column */
 function columnControls(column) {
   const { title, possible, left_out, lesson, lessons } = column;
-  const reasons = { not_begun: t("{title} (not begun)", { title }), open_quiz: t("{title} (still open)", { title }) };
+  const reasons = { not_begun: t("{title} (not started)", { title }), open_quiz: t("{title} (still open)", { title }) };
   return [
     checkbox(left_out ? reasons[left_out] : title, column, "isChosen"),
     control(column, "name", {
@@ -61,11 +61,11 @@ function exportFields(state) {
     ),
     state.columns.map(lessonField),
     state.form === "canvas-csv" &&
-    field(t("Gradebook that Canvas exported (recommended for Canvas)"), state, "gradebook", {
+    field(t("Gradebook exported from Canvas (recommended for Canvas)"), state, "gradebook", {
       type: "file",
       accept: TABLE_TYPES,
       hint: t(
-        "With this file, scores are scaled to the points of Canvas's columns. Without it, enter each column's maximum below; the import then also replaces excuses and grades that were entered in Canvas.",
+        "With this file, scores are scaled to match the Canvas columns. Without it, enter each column's maximum below; the import then also replaces excuses and grades that were entered in Canvas.",
       ),
     }),
     state.gradebook && field(t("A higher grade in Canvas"), state, "higher", {
@@ -73,7 +73,7 @@ function exportFields(state) {
       hint: t("They are listed here before the download. Excused students always stay excused."),
     }),
     state.form === "moodle-csv" &&
-    hint(t("Moodle does not scale what it imports. If a grade item has another maximum there, enter it below.")),
+    hint(t("Moodle doesn't scale what it imports. If a grade item has a different maximum there, enter it below.")),
     html`
       <details>
         <summary>${t("Assignments, column names and maximums")}</summary>

@@ -122,7 +122,7 @@ export async function gradebookView(context) {
   const { course, refreshSoon } = context;
   const gradebook = /** @type {Gradebook} */ (await api("GET", "/gradebook"));
   if (gradebook.students.length === 0) {
-    const text = t("There are no students yet. Upload a roster under Students, or give out the link.");
+    const text = t("There are no students yet. Upload a roster under Students, or share the link.");
     return html`${viewHead(t("Gradebook"))}${emptyList(text)}`;
   }
   if (gradebook.assignments.some(({ grading }) => grading > 0)) refreshSoon();

@@ -9,7 +9,7 @@ import { typedDate } from "../../../words/dates.js";
 import { checkbox, field, fieldId, fieldRow, fieldset, menuEntries, numberIn } from "../../shared/fields.js";
 import { hint } from "../../shared/templates.js";
 import { byId, FieldError } from "../../shared/form.js";
-import { list } from "../../../words/punctuation.js";
+import { enumeration, list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { count } from "../../../words/numbers.js";
 import { describeParts, partsOf } from "../../shared/shares.js";
@@ -48,7 +48,9 @@ const WEIGHT_LABELS = {
 /** @type {Record<string, string>} */
 const WEIGHT_HINTS = {
   ...SOURCES,
-  lecture: t("Goals count nothing by default, because only the presenter can reach them. Students see the weights."),
+  lecture: t(
+    "By default, goals don't count because only the presenter can reach them. Students see the weights.",
+  ),
 };
 const ADD_BUTTON = "add-row";
 
@@ -204,7 +206,7 @@ function homeworkOptions(options) {
 
 function labAnswersHint() {
   const types = choices.types.filter((type) => type.lab_answers).map(({ title }) => title).join(" · ");
-  return hint(t("Students can get answers to these types from the lab's log editor: {types}", { types }));
+  return hint(t("Students can get answers to these problem types from the lab's log editor: {types}", { types }));
 }
 
 /**
@@ -241,7 +243,7 @@ function exerciseOptions({ exercises = [{ type: choices.types[0].name, level: 1 
       };
     },
     title() {
-      const topics = [...new Set(rows.map(({ type }) => typeTitle(type)))].join(", ");
+      const topics = enumeration([...new Set(rows.map(({ type }) => typeTitle(type)))]);
       return hasCount ? t("Quiz: {topics}", { topics }) : t("Practice: {topics}", { topics });
     },
   };
@@ -259,7 +261,7 @@ function projectOptions({ stages, source = "report", trust_reports = true }) {
       field(t("Scores come from"), state, "source", {
         choices: { report: t("Reports and source code that students hand in"), gradescope: t("Gradescope") },
         hint: t(
-          "This server never runs students' programs. You test them on a Linux machine, with “Check scores”.",
+          "This server never runs students' programs. You test them on a Linux machine using “Check scores”.",
         ),
       }),
       state.source === "report" &&
@@ -303,7 +305,7 @@ export function lectureFields({ starts, notes = "", next_scenarios = [] }) {
       field(t("Notes for the presenter"), state, "notes", {
         rows: 4,
         maxlength: 4_000,
-        hint: t("They appear on the dashboard. Students do not see them."),
+        hint: t("They appear on the dashboard. Students don't see them."),
       }),
     ],
     values: () => ({
@@ -326,11 +328,11 @@ export function gradingOptions(kind, { unsigned = 0 }, showsAll) {
   const state = { unsigned };
   return {
     view: () =>
-      field(t("Value of a trace that this server did not sign, in percent"), state, "unsigned", {
+      field(t("Credit for a trace that this server didn't sign, in percent"), state, "unsigned", {
         type: "number",
         max: 100,
         required: true,
-        hint: t("Such as one that a student made on their own laptop. Nobody can tell whose it is."),
+        hint: t("For example, one that a student made on their own laptop. There's no way to tell whose it is."),
       }),
     values: () => ({ unsigned: Number(state.unsigned) }),
   };
@@ -355,7 +357,7 @@ function homeworkHints(scenarios, weights) {
   );
   const advice = [
     t("Goals and questions are the same for everyone."),
-    isBuiltIn && t("The answers of built-in lessons are public."),
+    isBuiltIn && t("The answers to built-in lessons are public."),
     hasProblems(scenarios)
       ? t("So most points should come from generated problems, which differ for each student.")
       : t("These scenarios have no generated problems, so students can copy all answers."),

@@ -79,7 +79,7 @@ function courseHeader(course, current) {
   const showStudentLink = () =>
     showPath(
       t("Open this link to join the course"),
-      t("One link serves the whole term: lectures, homework and scores."),
+      t("One link works for the whole term: lectures, homework and scores."),
       `${coursePath}/me`,
     );
   const advice = t("Export the gradebook now. An owner can postpone the deletion by moving the last day in Settings.");
@@ -137,7 +137,7 @@ async function start() {
       return drawPage(
         emptyPage(
           t("This page is for the course's staff"),
-          t("Open your invitation link, or enter the instructor key on the list of courses."),
+          t("Open your invitation link, or enter the instructor key on the course list."),
           [linkButton(t("I am a student"), at(`${coursePath}/me`)), linkButton(t("All your courses"), at("/courses"))],
         ),
       );

@@ -46,7 +46,7 @@ function upload() {
 /** @param {string} title */
 const deletionDialog = (title) => ({
   title: t("Delete {title}?", { title }),
-  text: t("This cannot be undone. Download it first if you may need it again."),
+  text: t("This can't be undone. Download it first if you may need it again."),
   submit: t("Delete"),
 });
 
@@ -79,7 +79,7 @@ export async function materialView(context) {
   ];
   return html`
     ${viewHead(t("Lessons"), actions)}
-    <p class="view-lead">${t("Lessons that you write for this course. Students see one only after you assign it.")}</p>
+    <p class="view-lead">${t("Lessons you write for this course. Students see one only after you assign it.")}</p>
     ${all.length > 0
       ? html`<ul class="card course-list">${repeat(all, ({ id }) => id, (each) => materialRow(context, each))}</ul>`
       : emptyList(t("Play a situation in the lab, add a few sentences and a question, and assign it."))}

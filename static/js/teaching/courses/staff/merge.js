@@ -49,10 +49,10 @@ function confirmMerge(preview) {
         entryTable(preview),
         preview.effects.length > 0 ? effectTable(preview.effects) : muted(t("No score changes.")),
         hint(t(
-          "Lectures and homework are graded together. If both did the same quiz, practice set or project, the work with the lower score is deleted.",
+          "Lectures and homework are graded together. If both entries have the same quiz, practice set or project, the work with the lower score is deleted.",
         )),
         hint(t(
-          "This cannot be undone. The name under which the work was done stays in that work and in Changes, until you erase {kept}. Send them their personal link afterwards.",
+          "This can't be undone. The name used for the work stays in that work and in Changes until you erase {kept}. Send them their personal link afterward.",
           names,
         )),
         preview.may_be_two_people &&
@@ -103,7 +103,7 @@ export async function openMerge({ id, label: name }) {
       field(t("The work counts for"), state, "into", {
         required: true,
         choices: [["", t("Choose a student")], ...others.map(choiceOf)],
-        hint: t("You see both entries and the new scores before anything changes."),
+        hint: t("You'll see both entries and the new scores before anything changes."),
       }),
     submit: t("Preview"),
     onSubmit: () => merge(id, state.into),

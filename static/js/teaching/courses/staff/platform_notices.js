@@ -12,14 +12,16 @@ import { api, draw, reporting } from "../page.js";
 const WARNING_TITLES = {
   past_due: (/** @type {string} */ title) => t("“{title}” was already due when it was added", { title }),
   copied: (/** @type {string} */ title) => t("“{title}” was copied from another course", { title }),
-  invalid_due: (/** @type {string} */ title) => t("The due date in the link to “{title}” cannot be read", { title }),
+  invalid_due: (/** @type {string} */ title) => t("The due date in the link to “{title}” can't be read", { title }),
   no_column: (/** @type {string} */ title) => t("“{title}” has no column in the platform's gradebook", { title }),
 };
 
 const WARNING_ADVICE = {
   past_due: t("All work counts as late. If the link comes from an earlier term, change the due date."),
-  copied: t("Its due date had passed, so it has none now. Set a new one."),
-  invalid_due: t("The assignment has none now. Set one here, or write it in the link as 2027-01-15T23:59+01:00."),
+  copied: t("Its due date had passed, so it no longer has one. Set a new one."),
+  invalid_due: t(
+    "It has no due date now. Set one here, or write it in the link as 2027-01-15T23:59+01:00.",
+  ),
   no_column: t("Its grades stay on this page."),
 };
 
@@ -28,27 +30,27 @@ const MAX_NAMES = 8;
 /** @type {Record<string, string>} */
 const REFUSAL_ADVICE = {
   rejected: t(
-    "The platform rejects the score. The user may not be a student of the course, or the assignment may be closed or out of attempts.",
+    "The platform rejects the score. The user may not be a student in the course, or the assignment may be closed or out of attempts.",
   ),
-  forbidden: t("The platform does not let the lab write grades. Ask its administrator to allow that."),
+  forbidden: t("The platform doesn't let the lab write grades. Ask its administrator to allow that."),
   tool_disabled: t(
-    "The lab's developer key is switched off, or the lab is not installed in this course. Ask the platform's administrator.",
+    "The lab's developer key is turned off, or the lab isn't installed in this course. Ask the platform's administrator.",
   ),
   unauthorized: t(
-    "The platform has refused the lab's credentials for a day, so the server has stopped trying. Ask the platform's administrator whether the lab is still registered and switched on.",
+    "The platform has refused the lab's credentials for a day, so the server has stopped trying. Ask the platform's administrator whether the lab is still registered and turned on.",
   ),
   no_column: t(
     "The gradebook has no column for this link, or the course has concluded in Canvas. Make the activity graded and open it once, or reopen the course.",
   ),
-  course_concluded: t("The course has concluded in Canvas, which takes no more scores. Reopen it there."),
+  course_concluded: t("The course has concluded in Canvas, so Canvas no longer accepts scores. Reopen it there."),
   unknown_site: t(
-    "The gradebook is at an address that is not registered. Ask the operator of this server to add it.",
+    "The gradebook is at an address that isn't registered. Ask this server's operator to add it.",
   ),
   higher_grade: t(
-    "The gradebook has a higher grade, which the lab does not replace. Clear it there to send this score.",
+    "The gradebook has a higher grade, which the lab doesn't replace. Clear it there to send this score.",
   ),
   restored: t("This work was restored from a backup, so the gradebook may have a newer grade."),
-  no_points: t("The work has no points, so the gradebook keeps the grade that it has."),
+  no_points: t("The work has no points, so the gradebook keeps its current grade."),
   edited_grade: t("The grade was changed by hand or excused in the platform. Sending the score again replaces it."),
 };
 
@@ -80,7 +82,7 @@ function linkNotices({ title, edited, warnings, retrying, error, refused }, butt
   const notices = edited
     ? [
       notice(
-        t("The link to “{title}” was given other content", { title }),
+        t("The link to “{title}” now points to different content", { title }),
         t("Students have already started, so it still opens the old assignment. If you switch, their work stays on this page, and only the new assignment sends scores."),
         button(t("Switch to the new content"), "replace"),
       ),

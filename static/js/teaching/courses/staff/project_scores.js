@@ -11,7 +11,7 @@ import { openDialog } from "../../shared/dialog.js";
 import { checkbox, field } from "../../shared/fields.js";
 import { muted } from "../../shared/templates.js";
 import { at } from "../../../page/base.js";
-import { list } from "../../../words/punctuation.js";
+import { clauses, list, withSemicolons } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { readTable, TABLE_TYPES } from "../../shared/table_files.js";
 import { api, coursePath, say } from "../page.js";
@@ -28,7 +28,9 @@ const describeImport = (n, unknown) =>
 
 /** @param {string[]} names */
 const describeCorrected = (names) =>
-  t("A correction hides the new score of these students until you remove it: {names}.", { names: names.join("; ") });
+  t("For these students, a correction hides the new score until you remove it: {names}.", {
+    names: withSemicolons(names),
+  });
 
 /**
  * @param {Context} context
@@ -57,13 +59,13 @@ function openImport({ refresh }, { id, title }, label, steps) {
  * @param {AssignmentSummary} assignment
  */
 export const importScores = (context, assignment) =>
-  openImport(context, assignment, t("Scores that Gradescope exported (CSV)"));
+  openImport(context, assignment, t("Scores exported from Gradescope (CSV)"));
 
 /** @param {UntestableHandIn} handIn */
 const failure = ({ name, at, says }) =>
   html`
     <details>
-      <summary>${`${name}, ${shownDate(at)}`}</summary>
+      <summary>${clauses([name, shownDate(at)])}</summary>
       <samp>${says}</samp>
     </details>
   `;
@@ -74,11 +76,13 @@ const failure = ({ name, at, says }) =>
  */
 function findings({ untestable, without_source, same_source, same_report }) {
   const notes = [
-    ...same_source.map((names) => t("The same source code: {names}", { names: names.join("; ") })),
-    ...same_report.map((names) => t("The same report: {names}", { names: names.join("; ") })),
-    ...without_source.length > 0 ? [t("No source code to test: {names}", { names: without_source.join("; ") })] : [],
+    ...same_source.map((names) => t("The same source code: {names}", { names: withSemicolons(names) })),
+    ...same_report.map((names) => t("The same report: {names}", { names: withSemicolons(names) })),
+    ...without_source.length > 0
+      ? [t("No source code to test: {names}", { names: withSemicolons(without_source) })]
+      : [],
   ];
-  const heading = t("These could not be tested, which lowered no score. Test them again, or enter a score.");
+  const heading = t("These couldn't be tested, but no score was lowered. Test them again or enter a score.");
   return [
     untestable.length > 0 && html`<div class="course-notes"><b>${heading}</b>${untestable.map(failure)}</div>`,
     notes.length > 0 && html`
@@ -108,10 +112,10 @@ export async function checkScores(context, assignment) {
     const command = `sudo "$(command -v orbital-raft)" grade-projects ${name}.zip`;
     return [
       findings(handIns),
-      checkbox(t("Also test the students who have a tested score"), state, "all"),
+      checkbox(t("Also retest students who already have a tested score"), state, "all"),
       n === 0 ? muted(t("There is nothing new to test.")) : [
         html`<p>${linkButton(t("Download {n:hand-in|hand-ins}", { n }), href, { download: true })}</p>`,
-        muted(t("Test them on a Linux machine that has nothing private, such as a new virtual machine:")),
+        muted(t("Test them on a Linux machine with nothing private on it, such as a new virtual machine:")),
         html`<code class="course-command">${command}</code>`,
       ],
     ];
@@ -122,5 +126,5 @@ export async function checkScores(context, assignment) {
     const { untestable } = /** @type {HandIns} */ (await api("GET", path));
     if (untestable.length > 0) await checkScores(context, assignment);
   }
-  openImport({ ...context, refresh }, assignment, t("The file scores.csv that the command writes"), steps);
+  openImport({ ...context, refresh }, assignment, t("The scores.csv file that the command writes"), steps);
 }

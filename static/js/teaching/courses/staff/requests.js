@@ -21,14 +21,14 @@ function requestStrip({ assignments, you }, { id, label: name, request }, refres
   const { kind, assignment } = request;
   const title = assignments.find((each) => each.id === assignment)?.title;
   const text = kind === "release"
-    ? t("Somebody chose the name {name} by mistake, and asks you to delete their work and free the name.", { name })
+    ? t("Someone chose the name {name} by mistake and is asking you to delete their work and free the name.", { name })
     : title
-    ? t("{name} asks you to delete their work in “{title}”.", { name, title })
-    : t("{name} asks you to delete all their work.", { name });
+    ? t("{name} is asking you to delete their work in “{title}”.", { name, title })
+    : t("{name} is asking you to delete all their work.", { name });
   const texts = {
-    title: t("Delete the work of {name}?", { name }),
+    title: t("Delete {name}'s work?", { name }),
     text: t(
-      "It is deleted for good, and can be done again by someone who has seen the answers. The record of changes keeps the scores.",
+      "The work will be permanently deleted, and someone who has seen the answers can then redo it. The scores stay in the record of changes.",
     ),
     submit: t("Delete the work"),
   };

@@ -36,7 +36,7 @@ function placeTicks({ places }, { dropped = {} }, choose) {
   /** @param {Place} place */
   function placeTick(place) {
     const { name, says, was_dropped } = place;
-    const action = was_dropped ? t("Enrol {name} again", { name }) : t("Drop {name}", { name });
+    const action = was_dropped ? t("Enroll {name} again", { name }) : t("Drop {name}", { name });
     return changeTick(html`${action}<span class="muted">${` · ${says}`}</span>`, [place]);
   }
   const absent = places.filter(({ was_dropped }) => !was_dropped);

@@ -12,6 +12,7 @@ import { changedValues, createForm } from "../../shared/form.js";
 import { at } from "../../../page/base.js";
 import { guard, html } from "../../../page/html.js";
 import { KIND_LABELS } from "../labels.js";
+import { clauses } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { courseState, courseValues, settingFields, titleField } from "../course_fields.js";
 import { api, main, say } from "../page.js";
@@ -20,7 +21,7 @@ import { viewHead } from "./view.js";
 /** @param {Movable[]} movable */
 function moveIn(movable) {
   const labels = movable.map(({ kind, title, created, students }) =>
-    `${title} (${KIND_LABELS[kind]}, ${shownDay(created)}, ${t("{n:student|students}", { n: students })})`
+    `${title} (${clauses([KIND_LABELS[kind], shownDay(created), t("{n:student|students}", { n: students })])})`
   );
   const state = { index: 0 };
   openDialog(t("Move in a lecture or homework"), {
@@ -28,7 +29,7 @@ function moveIn(movable) {
       field(t("Lecture or homework"), state, "index", {
         choices: Object.entries(labels),
         hint: t(
-          "It keeps its grades and links. Its students are matched to the roster, and the others are added. Students of the course who did not take part will be missing. This cannot be undone.",
+          "It keeps its grades and links. Its students are matched to the roster, and the others are added. Students in the course who didn't take part will be marked missing. This can't be undone.",
         ),
       }),
     submit: t("Move it into the course"),
@@ -45,12 +46,12 @@ function settingsForm({ course, isOwner, refresh }) {
     const { ends, ...others } = changedValues(initial, state);
     return { ...others, ...ends !== undefined && { ends: courseValues(state).ends } };
   }
-  const zoneHint = t("Changing it moves no deadline, only how dates are shown.");
+  const zoneHint = t("Changing it only affects how dates are shown. Deadlines don't move.");
   return createForm({
     fields: () => [
       titleField(state),
       settingFields(state, { zoneHint, mayChangeEnd: isOwner }),
-      checkbox(t("Let students join who are not on the roster"), state, "self_enrol"),
+      checkbox(t("Let students who aren't on the roster join"), state, "self_enrol"),
     ],
     submit: t("Save"),
     async onSubmit() {
@@ -81,7 +82,7 @@ const section = (id, title, text, action) =>
 /** @param {string} title */
 const deletionDialog = (title) => ({
   title: t("Delete “{title}”?", { title }),
-  text: t("The roster, all assignments, all work and all grades are deleted for good."),
+  text: t("The roster, all assignments, all work and all grades will be permanently deleted."),
   submit: t("Delete the course"),
 });
 
@@ -95,19 +96,19 @@ export async function settingsView(context) {
   const copying = section(
     "next-term",
     t("Teach it again"),
-    t("A copy has the assignments with new dates, and your own lessons. It has no students, staff or grades."),
+    t("A copy includes your own lessons and the assignments, with new dates. It doesn't include students, staff or grades."),
     linkButton(t("Copy for a new term"), at(`/courses#copy=${course.id}`)),
   );
   const moving = section(
     "outside",
     t("Single lectures and homework"),
-    t("This server has lectures or homework that were started by themselves."),
+    t("This server has lectures or homework that were created outside a course."),
     button(t("Move in a lecture or homework"), () => moveIn(movable)),
   );
   const retention = section(
     "retention",
     t("This course and its grades will be deleted on {date}.", { date: shownDay(course.expires_at) }),
-    t("The date follows from the course's last day. Export the gradebook before then."),
+    t("This date is based on the course's last day. Export the gradebook before then."),
     isOwner && button(t("Delete the course now"), deleteCourse),
   );
   const form = guard(

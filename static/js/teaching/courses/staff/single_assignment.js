@@ -30,7 +30,7 @@ export const backButton = ({ assignments: [{ kind, target }] }) =>
 
 export const courseNote = () =>
   html`<p class="view-lead">${
-    t("Adding an assignment or staff turns this into a course, which students join with one link. Only staff will see the grades then. To move it into an existing course instead, open that course's Settings.")
+    t("Adding an assignment or staff turns this into a course, which students join with one link. After that, only staff can see the grades. To move it into an existing course instead, open that course's Settings.")
   }</p>`;
 
 /**

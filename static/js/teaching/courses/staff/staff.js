@@ -43,12 +43,12 @@ function edit({ course, refresh }, member) {
       field(tc("person", "Name"), state, "name", { required: true, maxlength: 40 }),
       field(t("Role"), state, "role", {
         choices: STAFF_ROLES,
-        hint: t("Assistants teach and grade. Only owners delete anything or manage staff."),
+        hint: t("Assistants teach and grade. Only owners can delete anything or manage staff."),
       }),
       course.sign_on &&
       field(t("Login"), state, "login", {
         maxlength: 200,
-        hint: t("The name that your university's sign-on reports for them."),
+        hint: t("The name your university's single sign-on reports for them."),
       }),
     ],
     submit: member ? t("Save") : t("Create the invitation"),
@@ -64,7 +64,7 @@ function edit({ course, refresh }, member) {
 const removalDialog = (name) => ({
   title: t("Remove {name} from the staff?", { name }),
   text: t(
-    "They lose access at once, and their login is erased. Their corrections and extensions stay. So does their name, in the record of changes and on the lectures and lessons that they made, until the course is deleted.",
+    "They lose access immediately, and their login is erased. Their corrections and extensions are kept. Until the course is deleted, their name stays in the record of changes and on the lectures and lessons they created.",
   ),
   submit: t("Remove"),
 });
@@ -91,7 +91,7 @@ function actions(context, member) {
 export function staffView(context) {
   const { staff } = context.course;
   const rows = repeat(staff, ({ id }) => id, (member) => {
-    const facts = [STAFF_ROLES[member.role], member.login, !member.joined && t("has not opened the invitation yet")];
+    const facts = [STAFF_ROLES[member.role], member.login, !member.joined && t("hasn't opened the invitation yet")];
     return html`
       <li class="staff-row">
         ${rowTitle(member.name, facts)}
@@ -101,7 +101,7 @@ export function staffView(context) {
   });
   return html`
     ${viewHead(t("Staff"), context.isOwner && button(t("Invite someone"), () => edit(context), { look: "primary" }))}
-    <p class="view-lead">${t("Assistants teach and grade. Only owners delete anything or manage staff.")}</p>
+    <p class="view-lead">${t("Assistants teach and grade. Only owners can delete anything or manage staff.")}</p>
     ${context.course.is_implicit && courseNote()}
     ${staff.length > 0 && html`<ul class="card course-list">${rows}</ul>`}
   `;

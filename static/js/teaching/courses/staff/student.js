@@ -39,7 +39,7 @@ const RELEASE_DIALOG = {
 const DELETE_WORK_DIALOG = {
   title: t("Delete this student's work?"),
   text: t(
-    "All their answers are deleted for good. They stay on the roster, and the record of changes keeps the scores.",
+    "All their answers will be permanently deleted. They stay on the roster, and the record of changes keeps the scores.",
   ),
   submit: t("Delete their work"),
 };
@@ -94,7 +94,7 @@ function correct({ assignment, correction, computed, possible }, { put, onDone }
         asksForExtra = true;
         throw new FieldError(
           fieldId(state, "points"),
-          `${error.message} ${t("Change it, or tick the box to confirm it.")}`,
+          `${error.message} ${t("Change it, or check the box to confirm it.")}`,
         );
       }
     },
@@ -111,15 +111,18 @@ function excuse({ course, refresh }, student, grades) {
   const state = { reason: "" };
   openDialog(t("Excuse {name}", { name: student.label }), {
     fields: () => [
-      muted(t("This will not count in their total or in exports: {titles}. Their work is kept.", {
+      muted(t("This won't count toward their total or in exports: {titles}. Their work is kept.", {
         titles: list(grades.map(({ assignment }) => assignment.title)),
       })),
       reasonField(state),
       course.platform &&
       hint(
-        t("No more scores are sent for it. {platform} cannot be told why, so excuse the student there too.", {
-          platform: course.platform,
-        }),
+        t(
+          "No more scores are sent for it. The lab can't tell {platform} why, so excuse the student there too.",
+          {
+            platform: course.platform,
+          },
+        ),
       ),
     ],
     submit: t("Excuse"),
@@ -232,7 +235,7 @@ export async function studentView(context) {
   const showLink = async () =>
     showPath(
       t("{name} continues with this link", { name: student.label }),
-      t("It opens this student's work. Do not give it to anyone else."),
+      t("It opens this student's work. Don't give it to anyone else."),
       (await api("POST", `/students/${id}/link`)).path,
     );
   const missing = grades.filter(({ status }) => status === "missing");
@@ -244,7 +247,7 @@ export async function studentView(context) {
   const deletions = student.deletions.map((time) =>
     warning(
       t("This student's work was deleted on {date}.", { date: shownDate(time) }),
-      t("They may have seen the right answers before their present attempt."),
+      t("They may have seen the right answers before their current attempt."),
     )
   );
   const cards = repeat(grades, (grade) => grade.assignment.id, (grade) => card(context, student, grade));

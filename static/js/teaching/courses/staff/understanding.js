@@ -54,7 +54,7 @@ function outcomeRow({ title, students, mastered, attempts, correct, levels, behi
     <li>
       <h4>${title}</h4>
       ${students > 0 && meter(mastered, students)}
-      <p class="muted">${students > 0 ? `${mastery} · ${shareRight(correct, attempts)}` : t("Not practised yet")}</p>
+      <p class="muted">${students > 0 ? `${mastery} · ${shareRight(correct, attempts)}` : t("Not practiced yet")}</p>
       ${lines.length > 0 &&
         html`
           <details>
@@ -117,21 +117,21 @@ const section = (title, rows) =>
       <h3>${title}</h3>
       ${rows
         ? html`<ul class="card course-list">${rows}</ul>`
-        : emptyList(t("No answer so far follows a known misconception."))}
+        : emptyList(t("No answers so far match a known misconception."))}
     </section>
   `;
 
 export async function understandingView() {
   const { students, outcomes, misconceptions, rounds } =
     /** @type {Understanding} */ (await api("GET", "/understanding"));
-  const head = viewHead(t("What the class has not understood"));
+  const head = viewHead(t("What the class hasn't understood"));
   const firstRules = rounds.length > 0 &&
     html`<div class="understanding rounds">${
       section(t("Common mistakes in first rules"), rounds.map(roundSummary))
     }</div>`;
   if (students === 0) {
     const text = t(
-      "Nobody has answered a graded problem yet. Lectures, homework, practice sets and quizzes fill this page.",
+      "Nobody has answered a graded problem yet. Results from lectures, homework, practice sets and quizzes appear here.",
     );
     return html`${head}${firstRules || emptyList(text)}`;
   }

@@ -5,6 +5,7 @@
 import { iconButton } from "../../../page/buttons.js";
 import { shownDate } from "../../../words/dates.js";
 import { guard, html, keyed, mount, render } from "../../../page/html.js";
+import { clauses } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { api, pageLink, reporting } from "../page.js";
 import { factLine } from "../templates.js";
@@ -27,7 +28,7 @@ function runRow(path, { title, source, at }, number) {
   return html`
     <li>
       <span>${title}${" "}<span class="muted">${facts}</span></span>
-      ${pageLink(`${path}/runs/${number}`, t("Replay"), `${title}, ${facts}`)}
+      ${pageLink(`${path}/runs/${number}`, t("Replay"), clauses([title, facts]))}
     </li>
   `;
 }
@@ -37,7 +38,7 @@ function runRow(path, { title, source, at }, number) {
  * @param {boolean} isRight
  */
 const attemptLabel = (n, isRight) =>
-  isRight ? t("Show problem {n}, answered correctly", { n }) : t("Show problem {n}, answered wrongly", { n });
+  isRight ? t("Show problem {n}, answered correctly", { n }) : t("Show problem {n}, answered incorrectly", { n });
 
 /**
  * @param {string} path

@@ -16,12 +16,12 @@ import { api, reporting, say, showPath } from "../page.js";
  */
 function giveUpName(name, hasWork, reload) {
   const texts = {
-    title: t("You are not {name}?", { name }),
+    title: t("Not {name}?", { name }),
     text: hasWork
       ? t(
         "There is work under this name, so your instructor must agree to delete it and free the name. If the work is someone else's, cancel and sign out instead.",
       )
-      : t("The name becomes free for its owner, and you choose again."),
+      : t("The name is freed for its owner, and you choose again."),
     submit: hasWork ? t("Ask my instructor") : t("Choose again"),
   };
   const release = () =>
@@ -40,10 +40,10 @@ function giveUpName(name, hasWork, reload) {
 export function identityLine({ student: { label, request }, grades, may_release }, reload) {
   const hasWork = grades.some(({ status }) => status !== "none" && status !== "missing");
   const withdraw = reporting(() => api("DELETE", "/me/request").then(reload));
-  const notMe = button(t("This is not me"), () => giveUpName(label, hasWork, reload), { look: "ghost" });
+  const notMe = button(t("This isn't me"), () => giveUpName(label, hasWork, reload), { look: "ghost" });
   const asked = request?.kind === "release"
-    ? t("You have asked your instructor to free this name. Sign out to choose your own name now.")
-    : t("You have asked your instructor to delete your work. It counts until they agree.");
+    ? t("You've asked your instructor to free this name. Sign out to choose your own name now.")
+    : t("You've asked your instructor to delete your work. It counts until they agree.");
   return html`
     <div>
       <p class="course-you"><span>${t("You are {identity}.", { identity: label })}</span>${may_release && !request &&
@@ -59,7 +59,7 @@ export function accountButtons(reload) {
   const showLink = async () =>
     showPath(
       t("Continue on another device"),
-      t("Scan the code or open the link on the other device. It opens all your work, so keep it to yourself."),
+      t("Scan the code or open the link on the other device. It gives access to all your work, so don't share it."),
       (await api("GET", "/me/link")).path,
     );
   const signOut = {
@@ -71,12 +71,12 @@ export function accountButtons(reload) {
   };
   const deletion = {
     title: t("Delete all your work in this course?"),
-    text: t("Your instructor must agree first, and keeps a record of your scores. You stay on the roster."),
+    text: t("Your instructor must agree first and keeps a record of your scores. You stay on the roster."),
     submit: t("Ask my instructor"),
   };
   async function deleteWork() {
     const { student } = /** @type {StudentPage} */ (await api("DELETE", "/me/work"));
-    say(student.request ? t("Your request is sent.") : t("You have no work to delete."));
+    say(student.request ? t("Your request was sent.") : t("You have no work to delete."));
   }
   return html`
     <div class="course-actions">

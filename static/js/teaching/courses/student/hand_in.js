@@ -10,6 +10,7 @@ import { readText } from "../../../api/client.js";
 import { MIB } from "../../../input/file_size.js";
 import { textOf } from "../../../input/text_of_file.js";
 import { at } from "../../../page/base.js";
+import { enumeration } from "../../../words/punctuation.js";
 import { t, tc } from "../../../words/translate.js";
 import { FieldError, input, showFormError } from "../../shared/form.js";
 import { api } from "../page.js";
@@ -55,7 +56,7 @@ async function readSource(folder) {
     bytes += file.size;
     if (source.length === MAX_FILES || bytes > MAX_KIB * 1024) {
       const says = t(
-        "The folder has more than {files} files or {size} KiB of text. Choose the folder of your project.",
+        "The folder has more than {files} files or {size} KiB of text. Choose your project folder.",
         {
           files: MAX_FILES,
           size: MAX_KIB,
@@ -112,8 +113,8 @@ export async function handInProject({ assignment }, path, onDone) {
     showFormError(dialog, null);
     state.warning = "";
     const files = await source().catch(() => ({}));
-    state.names = Object.keys(files).join(", ");
-    state.crates = missingCrates(files).join(", ");
+    state.names = enumeration(Object.keys(files));
+    state.crates = enumeration(missingCrates(files));
     draw();
   }
   const status = () => state.names !== "" && t("Source code to hand in: {names}", { names: state.names });
@@ -121,7 +122,7 @@ export async function handInProject({ assignment }, path, onDone) {
     state.crates !== "" &&
     html`<strong>${
       t(
-        "Your code is tested without a network, so these crates cannot be downloaded: {crates}. Remove them, or run “cargo vendor” and choose the folder again.",
+        "Your code is tested without a network, so these crates can't be downloaded: {crates}. Remove them, or run “cargo vendor” and choose the folder again.",
         { crates: state.crates },
       )
     }</strong><br>`;
@@ -130,10 +131,10 @@ export async function handInProject({ assignment }, path, onDone) {
       muted(
         assignment.options.trust_reports === false
           ? t(
-            "Test your program, and hand in the report with your source code. You get a score once your instructor has tested that code.",
+            "Test your program and hand in the report with your source code. You get a score once your instructor has tested that code.",
           )
           : t(
-            "Test your program, and hand in the report with your source code. Your score is unchecked until your instructor has tested that code.",
+            "Test your program and hand in the report with your source code. Your score is unchecked until your instructor has tested that code.",
           ),
       ),
       field(t("Programming language"), state, "language", { choices: LANGUAGES }),
@@ -163,7 +164,7 @@ export async function handInProject({ assignment }, path, onDone) {
         source: await source(),
       };
       if (Object.keys(body.source).length === 0) {
-        throw new FieldError(FOLDER_FIELD, t("Choose the folder that has your source code."));
+        throw new FieldError(FOLDER_FIELD, t("Choose the folder that contains your source code."));
       }
       state.warning = (await api("POST", `${path}/submission`, body)).warning;
       if (!state.warning) return;

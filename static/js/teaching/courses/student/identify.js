@@ -17,14 +17,14 @@ export function identifyForm({ title, asks, names, self_enrol, sign_on, user, pl
     return emptyPage(
       title,
       user
-        ? t("You are signed in as {user}, who is not on the roster. Ask your instructor to add you.", { user })
+        ? t("You're signed in as {user}, who isn't on the roster. Ask your instructor to add you.", { user })
         : t("Open this course from your university's site, or with your personal link."),
     );
   }
   const form = identityForm({
     asks,
     names,
-    says: t("You do this once. All your work in the course is graded under it."),
+    says: t("You only do this once. All your work in the course is graded under this identity."),
     submit: t("Enter the course"),
     confirmation: (identity) => t("Press the button again to join as {identity}.", { identity }),
     send: (identity, sure) => api("POST", "/me", { identity, sure }),

@@ -32,7 +32,7 @@ function entryButton(grade, path) {
     button(label, click, { look: isPrimary && "primary", subject: title });
   const enter = reporting(() => follow(`${path}/open`));
   if (kind === "project") {
-    const onDone = () => showGrades().then(() => say(t("Your project is handed in.")));
+    const onDone = () => showGrades().then(() => say(t("Your project was handed in.")));
     return state === "open" && options.source !== "gradescope" &&
       create(t("Hand in"), reporting(() => handInProject(grade, path, onDone)));
   }
@@ -89,8 +89,8 @@ const phaseOf = (
 const previewNotice = (course) =>
   html`
     <p class="strip course-preview">
-      <b>${t("You are viewing this as a student.")}</b>
-      <span>${t("Nothing that you do here reaches the course or its gradebook.")}</span>
+      <b>${t("You're viewing this as a student.")}</b>
+      <span>${t("Nothing you do here affects the course or its gradebook.")}</span>
       ${linkButton(t("Leave the student view"), at(`/courses/${course}`))}
     </p>
   `;
@@ -98,7 +98,7 @@ const previewNotice = (course) =>
 const staffNotice = () =>
   html`
     <p class="strip">
-      <span>${t("You teach this course. This is the page that your students see first.")}</span>
+      <span>${t("You teach this course. This is the first page your students see.")}</span>
       ${linkButton(t("Go to the course"), at(coursePath))}
     </p>
   `;
@@ -121,7 +121,7 @@ function gradesPage(page) {
       <div><h1 tabindex="-1">${course.title}</h1>${!course.preview_of && identityLine(page, start)}</div>
       ${possible > 0 && sum}
     </header>
-    ${course.expires_soon && warning(deletion, t("Save the reports that you want to keep."))}
+    ${course.expires_soon && warning(deletion, t("Save any reports you want to keep."))}
     ${grades.length + announced.length === 0 &&
       emptyList(t("There are no assignments yet. They will appear on this page."))}
     ${section(t("Open now"), inPhase("open").sort((a, b) => urgency(a) - urgency(b)))}

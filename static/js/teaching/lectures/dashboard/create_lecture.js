@@ -13,7 +13,7 @@ const roster = createRosterField({
   id: "students",
   label: t("Roster"),
   hint: t(
-    "Copied from a spreadsheet or a CSV file; the first line names the columns. Students then choose their name from it.",
+    "Copy it from a spreadsheet or CSV file, with column names on the first line. Students then choose their name from the list.",
   ),
 });
 

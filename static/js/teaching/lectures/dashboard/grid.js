@@ -4,6 +4,7 @@
 
 import { iconButton } from "../../../page/buttons.js";
 import { classes, html, icon, render, repeat } from "../../../page/html.js";
+import { clauses } from "../../../words/punctuation.js";
 import { t, tc } from "../../../words/translate.js";
 import { openMemberMenu } from "./member_menu.js";
 
@@ -93,7 +94,7 @@ function menuButton(student, dash, ask) {
  */
 function row(student, before, dash, ask) {
   const status = statusOf(student);
-  const needs = student.needs.join(", ");
+  const needs = clauses(student.needs);
   const wasUnmet = (/** @type {string} */ id) => before !== undefined && before.goals[id]?.state !== "met";
   return html`
     <tr class="${classes(needs && "flag", student.place === "away" && "away")}">

@@ -79,13 +79,15 @@ function strips(dash, ask) {
     dash.line === "lost" && warning(t("Reconnecting"), t("This is the last known state. Retrying.")),
     dash.refused > 0 &&
     warning(
-      t("{n:student|students} could not explore alone", { n: dash.refused }),
-      t("All rooms of the server were in use. They can follow you, and try again when others have returned."),
+      t("{n:student|students} couldn't explore alone", { n: dash.refused }),
+      t("All the server's rooms were in use. These students can follow you and try again when others have returned."),
     ),
     dash.lowLimits.length > 0 &&
     warning(
       t("This lecture has reached the server's limits"),
-      t("Students may be refused. Ask the server's operator to raise {settings}.", { settings: list(dash.lowLimits) }),
+      t("Students may be turned away. Ask the server's operator to raise {settings}.", {
+        settings: list(dash.lowLimits),
+      }),
     ),
     dash.frozen &&
     strip(
@@ -117,7 +119,7 @@ function strips(dash, ask) {
 export function createHead(root, ask, { lab, projector, grades, traces }) {
   const call = confirmButton(t("Bring back"), t("Click again to bring back"), () => ask({ type: "call" }), {
     look: "sm",
-    title: t("Brings back everyone who explores alone. Their runs are saved."),
+    title: t("Brings back everyone who is exploring alone. Their runs are saved."),
   });
   const end = confirmButton(
     t("End the lecture"),
@@ -126,13 +128,13 @@ export function createHead(root, ask, { lab, projector, grades, traces }) {
   );
   const erase = confirmButton(
     t("Delete the lecture"),
-    t("Click again to delete it with everything in it"),
+    t("Click again to delete it and everything in it"),
     () => ask({ type: "delete" }),
   );
 
   const move = button(t("Next scenario"), () => ask({ type: "move" }), {
     icon: "nexti",
-    title: t("Take the class to another scenario of any lesson"),
+    title: t("Take the class to another scenario from any lesson"),
     "aria-haspopup": "dialog",
   });
   const freeze = button(t("Freeze"), () => ask({ type: "freeze", on: true }), {
@@ -178,7 +180,7 @@ export function createHead(root, ask, { lab, projector, grades, traces }) {
             ${!over && !dash.locked && lock}
             ${owner && (over ? isAlone && erase : end)}
             <div class="cl-save">
-              ${download(t("All traces"), traces, t("Signed, with pseudonyms in place of names"))}
+              ${download(t("All traces"), traces, t("Signed, with pseudonyms instead of names"))}
               ${isAlone && download(t("Traces with names"), `${traces}?names=1`)}
             </div>
           </div>

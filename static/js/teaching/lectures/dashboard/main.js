@@ -6,7 +6,7 @@
 import { at } from "../../../page/base.js";
 import { linkButton } from "../../../page/buttons.js";
 import { html, icon, mount, render } from "../../../page/html.js";
-import { list } from "../../../words/punctuation.js";
+import { clauses, list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { ApiError, ask, withErrorIn } from "../../../api/client.js";
 import { dashboardOf, labOf, lecturePath } from "../../shared/addresses.js";
@@ -48,7 +48,7 @@ function showError(title, says) {
   renderPage(emptyPage(title, says, [open, linkButton(t("Join a lecture"), at("/join"))]), page);
 }
 
-const showGone = () => showError(t("There is no such lecture"), t("It may have ended, or been deleted."));
+const showGone = () => showError(t("There is no such lecture"), t("It may have ended or been deleted."));
 
 /** Announce a message to screen readers. Messages that arrive close together are batched. */
 const say = (() => {
@@ -73,7 +73,7 @@ function createCode() {
   return {
     /** @param {Dash} dash */
     update({ over, code, link, students: { length: n } }) {
-      const label = `${t("Show the code {code} large", { code })}, ${t("{n:student|students} in the lecture", { n })}`;
+      const label = clauses([t("Enlarge the code {code}", { code }), t("{n:student|students} in the lecture", { n })]);
       const content = html`
         <button class="codeb" type="button" @click="${() => showCode(id, code, link, say)}">
           <span class="vh">${label}</span>
@@ -106,7 +106,7 @@ async function runAction(action) {
       const name = known?.rows?.find((row) => "member" in action && row.id === action.member)?.name ?? "";
       const link = `${location.origin}${at("/join")}#ticket=${id}.${ticket}`;
       const text = t("It works once, within {minutes} minutes.", { minutes });
-      showExplainedLink(lecturePath(id, "/qr"), t("{name} comes back with this link", { name }), text, link, say);
+      showExplainedLink(lecturePath(id, "/qr"), t("{name} can rejoin with this link", { name }), text, link, say);
     },
     forget: () => ask("POST", lecturePath(id, `${member}/forget`), {}),
     call: async () => {
@@ -276,7 +276,7 @@ async function start() {
     if (!(error instanceof ApiError)) throw error;
     if (error.status === 404 || error.status === 410) return showGone();
     return showError(
-      t("Someone else runs this lecture"),
+      t("Someone else is running this lecture"),
       t("Open it with the instructor key, or join it with its code."),
     );
   }
@@ -287,7 +287,7 @@ async function start() {
     frame: (frame) => {
       if (frame.type === "over" && frame.code === "removed") {
         known = null;
-        return showError(t("Someone else runs this lecture"), frame.says);
+        return showError(t("Someone else is running this lecture"), frame.says);
       }
       const before = known;
       known = applyFrame(known, frame);

@@ -92,7 +92,7 @@ function studentOf(row, lesson, presented) {
 /** @param {Partial<Record<"away"|"late"|"silent", number>>} values */
 const describeMissed = ({ away = 0, late = 0, silent = 0 }) =>
   clauses([
-    silent > 0 && t("{silent} gave no answer", { silent: count(silent) }),
+    silent > 0 && t("{silent} didn't answer", { silent: count(silent) }),
     away > 0 && t("{away:was|were} away", { away }),
     late > 0 && t("{late} came later", { late: count(late) }),
   ]);

@@ -2,6 +2,7 @@
 
 import { at } from "../../../page/base.js";
 import { html, render } from "../../../page/html.js";
+import { clauses } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { count } from "../../../words/numbers.js";
 import { ask } from "../../../api/client.js";
@@ -55,7 +56,7 @@ async function show() {
  * @param {unknown[]} facts
  */
 const row = (href, title, facts) =>
-  html`<li><a href="${href}">${title}</a><span class="faint">${facts.filter(Boolean).join(", ")}</span></li>`;
+  html`<li><a href="${href}">${title}</a><span class="faint">${clauses(facts)}</span></li>`;
 
 /** @param {Listed} one */
 const lectureRow = ({ class: id, code, title, members: n, ended, expires_at }) =>

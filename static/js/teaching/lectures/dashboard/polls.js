@@ -20,7 +20,7 @@ function drawChart(poll) {
     <p class="dist-p">${poll ? poll.prompt : t("No question has been asked yet.")}</p>
     ${poll?.form ? ruleForm(poll.form) : html`<ul>${bars}</ul>`}
     ${poll?.form?.rule && html`<p class="faint">${t("The outlined choices make a rule that holds.")}</p>`}
-    ${poll?.isUngraded && html`<p class="faint">${t("This question earns no points.")}</p>`}
+    ${poll?.isUngraded && html`<p class="faint">${t("This question doesn't earn points.")}</p>`}
     <p class="faint">${poll?.missed}</p>
   `;
 }
@@ -57,7 +57,7 @@ function drawVote(poll, over, ask) {
  */
 const drawAsking = (ask) => [
   button(t("Ask a question"), () => ask({ type: "invent" }), {
-    title: t("Ask the class something that is not in the lesson"),
+    title: t("Ask the class something that isn't in the lesson"),
     "aria-haspopup": "dialog",
   }),
   button(t("Pose a problem"), () => ask({ type: "pose" }), { "aria-haspopup": "dialog" }),

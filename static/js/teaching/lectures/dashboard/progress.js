@@ -5,7 +5,7 @@
 import { windowIs } from "../../../page/window.js";
 import { classes, html, mount, render } from "../../../page/html.js";
 import { count } from "../../../words/numbers.js";
-import { list } from "../../../words/punctuation.js";
+import { clauses, list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { initials } from "../initials.js";
 
@@ -27,7 +27,7 @@ function fitting(width, steps) {
 /** @param {Student} student */
 function mark({ name, needs, place }) {
   const look = classes(needs.length > 0 && "fl", place === "away" && "off");
-  return html`<i class="${look}" title="${[name, ...needs].join(", ")}">${initials(name)}</i>`;
+  return html`<i class="${look}" title="${clauses([name, ...needs])}">${initials(name)}</i>`;
 }
 
 /**

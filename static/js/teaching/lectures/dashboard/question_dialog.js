@@ -19,12 +19,12 @@ export const optionsIn = (text) => text.split("\n").map((line) => line.trim()).f
 export async function openQuestionDialog(id) {
   await fetchSheet("lecture_move");
   const state = { prompt: "", options: t("Yes\nNo") };
-  const after = html`<span class="muted" id="invent-says">${t("Students choose one. It is not graded.")}</span>`;
+  const after = html`<span class="muted" id="invent-says">${t("Students choose one. It isn't graded.")}</span>`;
   showFormDialog(t("Ask the class"), {
     className: "inventc",
     fields: () => [
       dialogField(t("Question"), state, "prompt", { maxlength: 300, placeholder: t("Who has seen a split vote?") }),
-      dialogField(t("Answers, one a line"), state, "options", { rows: 4, "aria-describedby": "invent-says", after }),
+      dialogField(t("Answers, one per line"), state, "options", { rows: 4, "aria-describedby": "invent-says", after }),
     ],
     submit: t("Ask"),
     async onSubmit() {

@@ -82,7 +82,7 @@ export function createTools(root, changed, look) {
       ${rounds.length > 1 &&
         control(state, "round", { choices: rounds, "aria-label": t("Scenario"), onInput: onRound })}
       <p class="muted" role="status">${students.length === 0 && dash.students.length > 0 &&
-        t("No student matches.")}</p>
+        t("No students match.")}</p>
     `;
     root.hidden = dash.students.length === 0 && state.round === "";
     render(content, root);

@@ -62,8 +62,8 @@ async function look() {
   if (!found.you) return say(found.locked ? `${about} ${t("It is locked. Nobody new can join.")}` : about);
   async function forget() {
     const { requested } = await ask("POST", lecturePath(found.class, "/forget"), {});
-    if (requested) say(t("You have asked your instructor to delete your work. It counts until they agree."));
-    else say(t("You have left the lecture. Your work in it is deleted."));
+    if (requested) say(t("You've asked your instructor to delete your work. It counts until they agree."));
+    else say(t("You left the lecture, and your work in it was deleted."));
   }
   const leave = () => onRejection(forget, (error) => say(error.fullMessage));
   say(html`

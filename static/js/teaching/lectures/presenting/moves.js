@@ -104,7 +104,7 @@ function restore({ vm, restored }, step) {
   if (!vm.unexpected?.length || restores === restored) return null;
   return {
     kind: "restart",
-    says: t("Restore the lesson’s run for “{title}”", { title: step.title }),
+    says: t("Restore the lesson's run for “{title}”", { title: step.title }),
     actions: [{ type: "read", step: step.id, turned: true }, ...restart(step).actions ?? []],
     restores,
   };

@@ -46,10 +46,10 @@ export async function openProblemChooser(id) {
     });
   const notes = [
     can_grade
-      ? t("If it counts, students who do not answer get no points for it.")
-      : t("It is not graded, because the weights of this lecture give problems no points."),
+      ? t("If it counts, students who don't answer get no points for it.")
+      : t("It isn't graded because this lecture's weights don't give points for problems."),
     t("Each student answers once, and the answers are shown without names."),
-    t("Of a problem with several parts, the class gets the first."),
+    t("If a problem has several parts, the class gets only the first."),
     ...unavailable,
   ];
   showFormDialog(t("Pose a problem"), {

@@ -48,8 +48,8 @@ export function drawGroups(groups, selected, select, play) {
   }
 
   const note = selected.response
-    ? t("The picture shows the most frequent answer of the selected group.")
-    : t("Nobody gave the right answer. The picture shows it.");
+    ? t("The picture shows the most common answer in the selected group.")
+    : t("Nobody gave the right answer, which is shown in the picture.");
   return html`
     <ul aria-label="${t("The answers, grouped by misconception")}">${repeat(groups, ({ name }) => name, drawGroup)}</ul>
     <p class="muted">${note}</p>

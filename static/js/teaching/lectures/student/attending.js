@@ -358,7 +358,7 @@ export class Attending {
    */
   #onConnection(state, code) {
     if (state === "ended" && !this.known.head.ended && !this.#over) {
-      this.#over = code === 4401 ? t("You are no longer in this lecture.") : t("This lecture no longer exists.");
+      this.#over = code === 4401 ? t("You're no longer in this lecture.") : t("This lecture no longer exists.");
     }
     this.#refresh();
   }

@@ -9,6 +9,7 @@ import { presents, reachedSplits } from "../document.js";
 import { html, icon, render } from "../../../page/html.js";
 import { isProjecting } from "../../../page/projector.js";
 import { count as formatCount } from "../../../words/numbers.js";
+import { clauses } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { dashboardOf } from "../../shared/addresses.js";
 import { showCode } from "../../shared/link_dialog.js";
@@ -37,8 +38,8 @@ function badge(known, id, isProjected) {
   const answered = open?.of
     ? t("{n} of {of} answered", { n: formatCount(open.answered), of: formatCount(open.of) })
     : null;
-  const purpose = isProjected ? [t("Show the code {code} large", { code: head.code })] : [t("Dashboard"), head.code];
-  const label = [...purpose, here, answered].filter(Boolean).join(", ");
+  const purpose = isProjected ? [t("Enlarge the code {code}", { code: head.code })] : [t("Dashboard"), head.code];
+  const label = clauses([...purpose, here, answered]);
   // The label is hidden text, so that the name also contains what is visible (WCAG 2.5.3).
   const content = html`
     <span class="vh">${label}</span>

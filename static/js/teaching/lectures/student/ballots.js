@@ -21,7 +21,7 @@ export function asVoted(question, ballot) {
   const mine = { ...question, again: false, chosen: ballot?.choice ?? null };
   if (!ballot) return question.state === "open" ? mine : { ...mine, feedback: null, missed: true };
   if (ballot.is_void) {
-    return { ...mine, chosen: null, feedback: t("The run was changed after you voted, so your vote is not graded.") };
+    return { ...mine, chosen: null, feedback: t("The run was changed after you voted, so your vote isn't graded.") };
   }
   const { right, feedback } = ballot;
   if (right === null && ballot.choice !== null) return { ...mine, state: "locked", feedback: null };

@@ -80,7 +80,7 @@ export function statusOf(known, place, over, ways) {
     return {
       key: "earlier",
       title: t("The class is now at {title}", { title: scenarioTitle(lesson) }),
-      text: t("You are in your earlier run. What you do here still counts."),
+      text: t("You're in your earlier run. What you do here still counts."),
       button: back,
     };
   }
@@ -109,7 +109,7 @@ export function statusOf(known, place, over, ways) {
   if (!head.follow_me) {
     return {
       key: `free ${leads}`,
-      title: t("In the lecture of {name}", { name: head.presenter }),
+      title: t("In {name}'s lecture", { name: head.presenter }),
       text: t("Look wherever you like. The run belongs to the class."),
       button: explores,
       more,

@@ -72,8 +72,8 @@ function drawSurvived(asking) {
   });
   return attacks.length > 0 && html`
     <details class="survived">
-      <summary>${t("It survives the lab's {n:attack|attacks} too", { n: attacks.length })}</summary>
-      <p>${t("Each of them beats another choice:")}</p>
+      <summary>${t("It also survives the lab's {n:attack|attacks}", { n: attacks.length })}</summary>
+      <p>${t("Each attack breaks a different choice:")}</p>
       <ul>${items}</ul>
     </details>
   `;

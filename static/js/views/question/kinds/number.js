@@ -1,5 +1,6 @@
 // Numeric questions: the answer is compared with a value from the run.
 
+import { clauses } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { html, icon } from "../../../page/html.js";
 import { numberInput } from "../../answers/number.js";
@@ -36,7 +37,7 @@ function drawAnswer({ question }) {
   const { chosen, came_true, state } = question;
   const mark = isJudged(question) && icon(state === "right" ? "check" : "cross");
   const answer = chosen === null
-    ? t("You gave no answer")
+    ? t("You didn't answer")
     : html`${t("You said {number}", { number: chosen })}${" "}${drawUnit(unitFor(chosen, question))}${mark}`;
   const truth = isJudged(question) && came_true !== null && came_true !== chosen &&
     describeOutcome(rounded(came_true), unitFor(came_true, question));
@@ -52,14 +53,14 @@ function drawAnswer({ question }) {
  */
 const describeTolerance = (off, question) =>
   question.unit && !off.endsWith("%")
-    ? t("{off} {unit} more or less also counts as right.", { off, unit: unitFor(off, question) })
-    : t("{off} more or less also counts as right.", { off });
+    ? t("Answers within {off} {unit} also count as right.", { off, unit: unitFor(off, question) })
+    : t("Answers within {off} also count as right.", { off });
 
 /** @param {QuestionContext} asking */
 function drawNumber(asking) {
   const { question: { unit, tolerance }, open, mayAnswer, draft } = asking;
   if (!open) return drawAnswer(asking);
-  const label = [t("Your answer"), unit].filter(Boolean).join(", ");
+  const label = clauses([t("Your answer"), unit]);
   const submit = (/** @type {KeyboardEvent} */ { key }) => key === "Enter" && draft !== null && asking.lock();
   return html`
     <div class="numberf" @keydown="${submit}">
@@ -75,7 +76,7 @@ export const number = {
   heading: t("Predict the number before you see it"),
   draw: drawNumber,
   describe: (question, answer) => `${rounded(answer)} ${unitFor(answer, question)}`.trim(),
-  announce: ({ prompt }) => t("Time waits for your answer. Question: {prompt} The answer is a number.", { prompt }),
+  announce: ({ prompt }) => t("Paused until you answer. Question: {prompt} The answer is a number.", { prompt }),
   compare: (a, b) => Number(a) - Number(b),
   recap: ({ tolerance }, right) => ({ right, wrong: tolerance ? [] : [`${Math.abs(Math.round(Number(right)) - 1)}`] }),
 };

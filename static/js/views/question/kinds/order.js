@@ -82,7 +82,7 @@ export const order = {
   // A learner may think that the items are already in order.
   firstDraft: ({ options }) => options.map(({ id }) => id).join(),
   announce: ({ prompt, options: { length: answers } }) =>
-    t("Time waits for your answer. Question: {prompt} {answers:step|steps} to put in order.", { prompt, answers }),
+    t("Paused until you answer. Question: {prompt} {answers:step|steps} to put in order.", { prompt, answers }),
   recap(_, came_true) {
     const groups = groupsOf(came_true);
     const swapped = groups.slice(1).map((group, at) => groups.toSpliced(at, 2, group, groups[at]));

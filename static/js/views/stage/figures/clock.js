@@ -6,6 +6,7 @@
 import { classes, svg } from "../../../page/html.js";
 import { termClass } from "../../../page/term_hues.js";
 import { formatDuration } from "../../../words/numbers.js";
+import { clauses } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
 import { longestFitting, textWidth } from "../measure.js";
 
@@ -66,7 +67,7 @@ export function clockFigure(server, settings, time_us, isAsked) {
   const left = countdown?.wordings ?? [];
   return {
     look: "figure",
-    wordings: rate.length > 0 ? [...left.map((text, i) => `${text}, ${rate[i] ?? rate.at(-1)}`), ...rate] : left,
+    wordings: rate.length > 0 ? [...left.map((text, i) => clauses([text, rate[i] ?? rate.at(-1)])), ...rate] : left,
     draw({ fonts: { line: font }, tagWidth }, free) {
       const height = (countdown && rate.length > 0 ? 3.15 : 2.3) * font;
       if (height > free) return null;

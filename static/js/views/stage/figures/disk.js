@@ -6,6 +6,7 @@
 import { keyed, svg } from "../../../page/html.js";
 import { termClass } from "../../../page/term_hues.js";
 import { spaced } from "../../../raft/commands.js";
+import { clauses } from "../../../words/punctuation.js";
 import { t, tc } from "../../../words/translate.js";
 import { captionOf } from "../../logs/captions.js";
 import { entryAt, lastIndex } from "../../logs/model.js";
@@ -58,12 +59,12 @@ export function diskFigure(id, state, hasTerms) {
   const hasUnsaved = unsavedWordings(server, state, hasTerms).length > 0;
   const ballot = hasTerms ? ballotWordings(saved) : [];
   const last = saved.last_index > 0 ? describeEntry(state, server, saved.last_index) : t("empty log");
-  const says = t("disk: {contents}", { contents: [...ballot.slice(0, 1), last].join(", ") });
+  const says = t("disk: {contents}", { contents: clauses([...ballot.slice(0, 1), last]) });
   return {
     look: "figure",
     wordings: [
       says,
-      ...ballot.map((text) => t("disk: {contents}", { contents: `${text}, ${last}` })),
+      ...ballot.map((text) => t("disk: {contents}", { contents: clauses([text, last]) })),
       t("disk: {contents}", { contents: last }),
     ],
     draw(size, free, side) {
@@ -117,7 +118,7 @@ function unsavedWordings(server, state, hasTerms) {
   const isVoteSaved = saved.voted_for !== null && saved.voted_for === server.voted_for &&
     saved.term < server.durable_term;
   const ballots = isVoteSaved ? [t("term {term}", { term: server.term })] : ballotWordings(server);
-  return ballots.map((ballot) => [ballot, ...entries.slice(0, 1)].join(", "));
+  return ballots.map((ballot) => clauses([ballot, ...entries.slice(0, 1)]));
 }
 
 /**

@@ -4,6 +4,7 @@
 
 import { countsUp } from "./layout.js";
 import { entriesOf, numbersOf, piecesOf, Unreadable } from "./line.js";
+import { enumeration } from "../../../words/punctuation.js";
 
 /**
  * Return the number of empty cells and dashes before a row's first entry.
@@ -161,6 +162,6 @@ export function checkNumbers(rows, logs) {
   }
   const alike = logs.filter((_, at) => rows[at].name.toLowerCase() === rows[rows.length - 1].name.toLowerCase());
   if (alike.length > 1 && countsUp(alike.map(([first]) => first)) && alike.some(([first, second]) => second < first)) {
-    throw new Unreadable("numbering", rows[logs.indexOf(alike[0])], alike.map(([first]) => first).join(", "));
+    throw new Unreadable("numbering", rows[logs.indexOf(alike[0])], enumeration(alike.map(([first]) => String(first))));
   }
 }

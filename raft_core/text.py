@@ -20,9 +20,9 @@ class Decoding(Texts):
     invalid_byte = Text("the byte 0x{byte}, which is not {encoding}")
     zero_byte = Text("a zero byte")
     save_as_text = Text("save it as plain text (a table as CSV)")
-    copy_again = Text("it may be cut off, so copy or compress it again")
+    copy_again = Text("it may be truncated, so copy or compress it again")
     save_as_utf8 = Text("save the file as UTF-8")
-    mixed_encodings = Text("a part of the file may be UTF-16, as PowerShell appends it; save the file as UTF-8")
+    mixed_encodings = Text("part of the file may be UTF-16, as PowerShell appends it; save the file as UTF-8")
 
 
 # UTF-32 comes first, because its byte-order mark starts with that of UTF-16.

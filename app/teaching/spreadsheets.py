@@ -25,7 +25,7 @@ _NOT_WESTERN: Final = re.compile(
 class TableProblems(Texts):
     """Reasons why a table cannot be read."""
 
-    open_cell = Text('line {line}: a " opens a cell, and no " closes it')
+    open_cell = Text('line {line}: a " opens a cell, but there is no closing "')
 
 
 class TableError(ValueError):

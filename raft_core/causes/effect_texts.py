@@ -6,7 +6,7 @@ from raft_core.phrase import Text, Texts
 class Effects(Texts):
     """The question, its answers, and the facts in which two runs can differ."""
 
-    question = Text("What follows from this action?")
+    question = Text("What did this action change?")
     with_action = Text("With it, {facts}.")
     without = Text("Without it, {facts}.")
     none = Text("Without it, the run ends with the same leader, roles and answers to clients.")
@@ -17,7 +17,7 @@ class Effects(Texts):
     can_commit = Text("writes can commit")
     took = Text("{request} takes {time}")
     voters = Text("the voters are {servers}")
-    voters_and_learners = Text("the voters are {servers}, with {learners} as non-voting")
+    voters_and_learners = Text("the voters are {servers}, with {learners} not voting")
     role = Text("{server} is {role} in term {term}")
     lags = Text("{server} is missing committed entries")
     keeps_up = Text("{server} is an up-to-date follower")

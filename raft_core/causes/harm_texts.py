@@ -11,26 +11,26 @@ class HarmQuestions(Texts):
     log_matching = Text("Why do the logs no longer match?")
     leader_completeness = Text("Why is a committed entry missing?")
     state_machine_safety = Text("Why do the state machines disagree?")
-    leader_term = Text("Why does a server lead a term that it did not win?")
+    leader_term = Text("Why is a server the leader of a term that it didn't win?")
     one_vote_per_term = Text("Why did a server forget or change its vote within a term?")
-    durability = Text("Why did a server rely on something that was not on its disk?")
+    durability = Text("Why did a server rely on something that wasn't on disk?")
     commit_backing = Text("Why was an entry committed without a majority?")
-    own_term_commit = Text("Why was an entry of an earlier term committed too early?")
+    own_term_commit = Text("Why was an entry from an earlier term committed too early?")
     monotonic_commit = Text("Why was a server wrong about what is committed?")
-    monotonic_term = Text("Why did a term go back?")
+    monotonic_term = Text("Why did a term decrease?")
     monotonic_match = Text("Why is the leader wrong about a follower's log?")
     apply_order = Text("Why was the wrong entry applied?")
-    configuration = Text("Why were the rules for majorities and members broken?")
+    configuration = Text("Why were the majority and membership rules broken?")
     snapshot = Text("Why did a snapshot go wrong?")
     lease_exclusion = Text("Why did a lease overlap with another leader?")
     exactly_once = Text("Why did a request run twice?")
     linearizability = Text("Why did a client get an impossible answer?")
-    liveness = Text("Why was there no progress although a majority worked?")
+    liveness = Text("Why was there no progress even though a majority was working?")
 
-    late_commit = Text("Why did {server} not commit an entry that a majority had?")
+    late_commit = Text("Why didn't {server} commit an entry that a majority had?")
     impossible = Text("Why did {client} get an impossible answer to {request}?")
     twice = Text("Why did {request} run twice?")
-    denied = Text("Why did {request} take effect although it was refused?")
+    denied = Text("Why did {request} take effect even though it was refused?")
     contradicted = Text("Why do the reads of {key} contradict each other?")
 
 
@@ -38,7 +38,7 @@ class Causes(Texts):
     """The causes of a harm."""
 
     changed_rule = Text("{server} {did}, under the changed rule {rules}.")
-    also = Text("{first} It took a further change too: {second}")
+    also = Text("{first} Another change was needed too: {second}")
     rule_needed = Text("the rule {rules}.")
     title = Text("“{title}”")
     decided = Text("{server} {did}.")
@@ -48,8 +48,8 @@ class Causes(Texts):
     )
     lost_disk = Text("{server} lost its disk. Raft assumes that a server keeps its term, vote and log (Figure 2).")
     forced = Text("{server} was forced to start a new cluster. Raft would have waited for a majority of the old one.")
-    clock = Text("{server}'s clock ran at another speed. A lease is safe only while the clocks stay within its bound.")
-    unknown = Text("The lab cannot tell. It found no single decision or lost disk without which this does not happen.")
+    clock = Text("{server}'s clock ran at a different speed. A lease is safe only within its drift limit.")
+    unknown = Text("The lab can't tell. It couldn't trace this to a single decision or lost disk.")
 
 
 class Harmed(Texts):
@@ -57,15 +57,15 @@ class Harmed(Texts):
 
     lost = Text("{client} was told OK, and {entry} is now missing on {servers}.")
     twice = Text("The request {request} has taken effect twice on {servers}.")
-    denied = Text("{client} was told that {request} had failed, and it is committed at index {index}.")
+    denied = Text("{client} was told that {request} had failed, but it's committed at index {index}.")
     read = Text("{client} read {key} = {value} from {server}.")
     stalled = Text("Nothing after index {index} has been committed yet.")
     stalled_at_start = Text("No entry has been committed.")
     committed = Text("When {leader} committed {entry}, that entry was on {servers}.")
     rival = Text(
-        "{server} had an entry of the later term {term} at index {index}, so it could still win and replace {entry}."
+        "{server} had an entry from a later term ({term}) at index {index}, so it could still win and replace {entry}."
     )
-    unaware = Text("{server} had {entry}, but did not know that it was committed.")
+    unaware = Text("{server} had {entry}, but didn't know that it was committed.")
 
 
 class Outcomes(Texts):
@@ -77,11 +77,11 @@ class Outcomes(Texts):
     then = Text("{first} {second}")
     decided = Text("With Raft's rule, {server} {did}.")
 
-    not_elected = Text("{server} does not win term {term}")
+    not_elected = Text("{server} doesn't win term {term}")
     leads = Text("{server} leads term {term}")
     still_leads = Text("{server} still leads term {term}")
     leads_later = Text("{server} is elected only later, in term {term}")
-    no_leader = Text("no server leads")
+    no_leader = Text("there is no leader")
     one_winner = Text("only {server} wins term {term}")
     no_winner = Text("nobody wins term {term}")
     state = Text("{server} is {role} in term {term} with a log up to index {index}")
@@ -90,13 +90,13 @@ class Outcomes(Texts):
     nothing_committed = Text("nothing is committed")
     committed_until = Text("the log is committed up to index {index}")
     committed = Text("{entry} is committed and is on {servers}")
-    lost = Text("{entry} is lost although it was committed (it is on {servers})")
-    uncommitted = Text("{entry} is not committed and is on {servers}")
-    unconfirmed = Text("{entry} is neither committed nor confirmed to {client}")
-    confirmed_elsewhere = Text("{old} never says OK, so {client} tries again, and {server} confirms {entry}")
+    lost = Text("{entry} is lost even though it was committed (it is on {servers})")
+    uncommitted = Text("{entry} isn't committed and is on {servers}")
+    unconfirmed = Text("{entry} is neither committed nor acknowledged to {client}")
+    confirmed_elsewhere = Text("{old} never says OK, so {client} tries again, and {server} acknowledges {entry}")
     runs_once = Text("{request} takes effect once")
     not_sent = Text("{request} is never sent")
-    waits = Text("{request} still waits for an answer")
+    waits = Text("{request} is still waiting for an answer")
     confirmed = Text("{server} says OK to {request}")
     refused = Text("{request} is refused")
     unanswered = Text("{client} gets no answer to {request}")
@@ -105,7 +105,7 @@ class Outcomes(Texts):
 
     happens = Text("Without that action, it happens anyway, at {time}: {event}")
     other_write = Text("In that run, {facts}.")
-    restored_earlier = Text("The changed rule had also gone wrong earlier, so this run uses Raft's from {time} on.")
+    restored_earlier = Text("The changed rule went wrong earlier too, so this run uses Raft's rule from {time} on.")
     unsafe = Text("Safety is broken in that run too: {finding}")
     impossible = Text("This later action is no longer possible: {action}")
     several_impossible = Text("This later action and {count} more are no longer possible: {action}")
@@ -119,4 +119,4 @@ class Upheld(Texts):
     leader_completeness = Text("every leader has all committed entries")
     state_machine_safety = Text("all servers apply the same entries")
     exactly_once = Text("every request runs only once")
-    other = Text("that does not happen")
+    other = Text("that doesn't happen")

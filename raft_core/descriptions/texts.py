@@ -9,13 +9,13 @@ class Events(Texts):
     heartbeat = Text("heartbeat")
     a_heartbeat = Text("A heartbeat")
 
-    leads = Text("{server} won the election of term {term}.")
+    leads = Text("{server} won the election for term {term}.")
     leads_term = Text("{server} leads term {term}.")
     stepped_down = Text("{server} stepped down: {reason}.")
     stands = Text("{server} asks for votes in term {term}.")
     asks_for_pre_votes = Text("{server} asks whether it could win an election in term {term}.")
     would_vote = Text("{server} would vote for {candidate} in term {term}.")
-    would_not_vote = Text("{server} would not vote for {candidate} in term {term}.")
+    would_not_vote = Text("{server} wouldn't vote for {candidate} in term {term}.")
     voted = Text("{server} voted for {candidate} in term {term}.")
     refused_vote = Text("{server} refused to vote for {candidate} in term {term}.")
     ignored_candidate = Text("{server} ignored {candidate}'s request because it has a leader.")
@@ -28,7 +28,7 @@ class Events(Texts):
 
     appended = Text("{server} added {indices} to its log.")
     removed = Text("{server} discarded {indices}.")
-    refused_entries = Text("{server} refused the entries of {leader}.")
+    refused_entries = Text("{server} refused {leader}'s entries.")
     learned_match = Text("{server} learned that {follower} holds its log up to index {match_index}.")
     committed = Text("{server} committed {indices}.")
     knows_committed = Text("{server} marked {indices} as committed.")
@@ -44,20 +44,20 @@ class Events(Texts):
     snapshot_installed = Text("{server} installed a snapshot up to index {index}.")
 
     asked = Text("{client} asked to {request}.")
-    asked_again = Text("{client} tried again, now with {server}.")
+    asked_again = Text("{client} tried again, this time with {server}.")
     redirected = Text("{server} redirected {client} to {leader}.")
-    knows_no_leader = Text("{server} did not take {client}'s request, and named no leader.")
+    knows_no_leader = Text("{server} didn't accept {client}'s request or name a leader.")
     answered = Text("{client} got its answer from {server}.")
-    refused = Text("{server} refused {client}'s request. It was not executed.")
+    refused = Text("{server} refused {client}'s request. It wasn't executed.")
     gave_up = Text("{client} gave up waiting for an answer.")
     read_registered = Text(
-        "{server} will answer {client}'s read at index {index} or later, once round {round} confirms that it "
-        "still leads."
+        "{server} will answer {client}'s read at index {index} or later, once round {round} confirms that it's still "
+        "the leader."
     )
     read_by_leader = Text("{server} answered {client}'s read as leader, at index {index}.")
     read_by_follower = Text("{server} answered {client}'s read as follower, at index {index}.")
     read_under_lease = Text("{server} answered {client}'s read under its lease.")
-    read_from_own_state = Text("{server} answered {client}'s read from its own state, which may be old.")
+    read_from_own_state = Text("{server} answered {client}'s read from its own state, which may be outdated.")
 
     added = Text("{server} was added without any data.")
     crashed = Text("{server} crashed.")
@@ -65,10 +65,10 @@ class Events(Texts):
     crashed_and_lost = Text("{server} crashed and lost {lost_entries:entry|entries} not yet on disk.")
     restarted = Text("{server} restarted from its disk.")
     paused = Text("{server} was paused.")
-    resumed = Text("{server} continues.")
+    resumed = Text("{server} resumed.")
     lost_disk = Text("{server} lost its disk.")
-    disk_changed = Text("The speed of {server}'s disk changed.")
-    disk_full = Text("{server}'s disk is full: it takes no more writes.")
+    disk_changed = Text("{server}'s disk speed changed.")
+    disk_full = Text("{server}'s disk is full and can't accept writes.")
     disk_hangs = Text("{server}'s disk hangs.")
     clock_changed = Text("{server}'s clock runs at {percent}%.")
     setting_changed = Text("The setting {key} is now {value}.")
@@ -82,7 +82,7 @@ class Events(Texts):
     message_dropped = Text("{message} from {source} to {target} was dropped.")
     message_doubled = Text("{message} from {source} was duplicated.")
     message_delayed = Text("{message} from {source} to {target} was delayed by {delay}.")
-    message_waits = Text("{target} cannot read the message now, and will read it later.")
+    message_waits = Text("{target} can't read the message now and will read it later.")
 
 
 class Details(Texts):
@@ -90,7 +90,7 @@ class Details(Texts):
 
     voters = Text("The votes came from {votes}.")
     count = Text("That is {votes} of the {needed} needed.")
-    may_still_happen = Text("It does not know the write's outcome.")
+    may_still_happen = Text("It doesn't know the write's outcome.")
     stale = Text("The value is stale: {key} had a newer value before the read began.")
 
 

@@ -22,13 +22,13 @@ LONG_WAIT_S: Final = 12
 class Harms(Texts):
     """The sentences that say what a client has suffered."""
 
-    lost_write = Text("A confirmed write is gone: {writer} got an OK for {write}, and now {reader} reads {read}.")
-    stale_read = Text("A read is stale: {writer} got an OK for {write}, and afterwards {reader} reads {read}.")
+    lost_write = Text("An acknowledged write is gone: {writer} got an OK for {write}, and now {reader} reads {read}.")
+    stale_read = Text("A read is stale: {writer} got an OK for {write}, and afterward {reader} reads {read}.")
     different_values = Text("Two servers hold different values: {one} has {value}, and {other} has {other_value}.")
     ran_twice = Text("A command ran twice: {client} asked for {write} once, and {server} now has {value}.")
     false_failure = Text("A rejected write took effect: {writer} was told that {write} failed, and {reader} reads it.")
     no_answer = Text("Nobody answers: {client} has waited {seconds} s for {write}, with {up} of {size} voters up.")
-    lost_leader = Text("A working leader was deposed: nothing has failed, yet {client} finds no leader for {write}.")
+    lost_leader = Text("A working leader was deposed: nothing failed, but {client} can't find a leader for {write}.")
     no_value = Text("no value for {key}")
 
 

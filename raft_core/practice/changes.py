@@ -61,7 +61,7 @@ class ChangeTexts(Texts):
         "with whatever currentTerm is by then."
     )
     late_append_why = Text(
-        "S1 learns of term 2, which S2 leads, between the check and the append. It still appends, so two different "
+        "S1 learns about term 2, which S2 leads, between the check and the append. It still appends, so two different "
         "entries have the same index and term."
     )
     high_match = Text("A leader's matchIndex for a follower can be too high: it is raised when the entries are sent.")
@@ -71,20 +71,20 @@ class ChangeTexts(Texts):
     )
     lost_tail = Text("A restart can lose the last entry of the log, although it had been written to disk.")
     lost_tail_why = Text(
-        "That copy may have counted towards a commit. S2 loses it, and then helps to elect a leader that lacks it."
+        "That copy may have counted toward a commit. S2 loses it, and then helps elect a leader that lacks the entry."
     )
     old_vote = Text("A server keeps votedFor when it enters a later term, unless it stands for election itself.")
     old_vote_why = Text(
-        "A server then votes only for its old choice. If that server is down, the others refuse each other in "
-        "every term. Fewer votes never elect two leaders."
+        "A server then votes only for its previous choice. If that server is down, the others refuse each other in "
+        "every term. Granting fewer votes can't produce two leaders."
     )
     equal_logs = Text(
         "If the last terms are equal, a voter grants its vote only to a candidate whose log is longer than its own, "
         "not equally long."
     )
     equal_logs_why = Text(
-        "Once all logs are equal, every server refuses every other, and only a leader could change a log. Fewer votes "
-        "never elect a wrong leader."
+        "Once all logs are equal, every server refuses every other, and only a leader could change a log. Granting "
+        "fewer votes can't elect the wrong leader."
     )
     equal_timeouts = Text("All servers use the same election timeout, without randomness.")
     equal_timeouts_why = Text(
@@ -98,13 +98,13 @@ class ChangeTexts(Texts):
         "A leader advances commitIndex one entry at a time, and stops at the first entry that is not of its own term."
     )
     stops_at_old_why = Text(
-        "One uncommitted entry of an earlier term then blocks all later ones for ever. Committing less is always safe."
+        "One uncommitted entry from an earlier term then blocks all later ones forever. Committing less is always safe."
     )
     endless_transfer = Text(
         "A leader that hands over refuses writes until its successor has taken over, without a time limit."
     )
     endless_transfer_why = Text(
-        "If the successor is cut off, the leader keeps its role and refuses every write, although a majority is "
+        "If the successor is cut off, the leader keeps its role and refuses every write even though a majority is "
         "running. Refusing is always safe."
     )
     misses_snapshot = Text(
@@ -112,47 +112,47 @@ class ChangeTexts(Texts):
         "it sends only heartbeats, and no reply changes nextIndex."
     )
     misses_snapshot_why = Text(
-        "The follower needs exactly the last entry that was discarded, so it never catches up. If the leader "
-        "needs it for a majority, nothing commits. No log gets a wrong entry."
+        "The follower needs exactly the last entry that was discarded, so it never catches up. If the leader needs "
+        "that follower for a majority, nothing commits. No log gets a wrong entry."
     )
     one_entry = Text("An AppendEntries carries at most one entry.")
     one_entry_why = Text(
-        "Figure 2 allows any number of entries. A follower that is behind needs more round trips, and each of "
-        "them advances it."
+        "Figure 2 allows any number of entries. A follower that is behind needs more round trips, but each one makes "
+        "progress."
     )
     disk_first = Text("A leader writes a new entry to its own disk before it sends it to anyone.")
     disk_first_why = Text(
-        "The messages are the same, only later, and Raft tolerates any delay. A commit takes one disk write longer."
+        "The messages are the same, only later, and Raft tolerates any delay. A commit takes one extra disk write."
     )
     twice = Text("A server sometimes sends a message twice.")
     twice_why = Text(
         "The network may do that anyway. A voter repeats its answer, a candidate counts each voter once, and a "
-        "follower ignores entries that it has."
+        "follower ignores entries it already has."
     )
     late_send = Text(
         "A leader builds an AppendEntries while it holds its lock, and sends it after releasing the lock. By then it "
         "may have stepped down."
     )
     late_send_why = Text(
-        "The request still has the term in which it was built, so it is the same as one that the network has delayed. "
+        "The request still carries the term it was created in, so it's no different from one that the network delayed. "
         "A server in a later term rejects it."
     )
     pre_vote = Text(
         "Before it starts an election, a server asks whether a majority would vote for it, and waits if not."
     )
     pre_vote_why = Text(
-        "This is PreVote. The election itself is unchanged, so it is as safe. Without a leader, the server with "
-        "the best log among a majority still gets its yes."
+        "This is PreVote. The election itself is unchanged, so it's just as safe. Without a leader, the server with "
+        "the best log among a majority still gets its pre-votes."
     )
     check_quorum = Text("A leader steps down if it has not heard from a majority for an election timeout.")
     check_quorum_why = Text(
-        "A leader may crash at any time, so it may also step down. It only does so when it could not commit anyway."
+        "A leader may crash at any time, so it may also step down. It only does so when it couldn't commit anyway."
     )
     next_from_reply = Text(
         "After a success, a leader sets nextIndex to just after that request, even if a late reply lowers it."
     )
     next_from_reply_why = Text(
-        "The leader then sends some entries again, and the follower ignores those that it has. The next reply "
+        "The leader then sends some entries again, and the follower ignores the ones it already has. The next reply "
         "raises nextIndex again."
     )
     match_from_reply = Text(
@@ -160,45 +160,45 @@ class ChangeTexts(Texts):
         "it. commitIndex never falls."
     )
     match_from_reply_why = Text(
-        "A matchIndex that is too low never claims a copy that does not exist. At worst a commit waits for the "
-        "reply to the next heartbeat."
+        "A matchIndex that is too low never claims a copy that doesn't exist. At worst a commit waits for the reply to "
+        "the next heartbeat."
     )
     damaged_next = Text(
         "Once, a memory fault sets a leader's nextIndex for one follower to some value from 1 to its last index + 1."
     )
     damaged_next_why = Text(
-        "nextIndex is only a guess, which the follower's consistency check tests. One that is too high is "
-        "lowered by rejections, and one that is too low repeats entries. Only matchIndex counts towards a commit."
+        "nextIndex is only a guess, which the follower's consistency check tests. If it's too high, rejections lower "
+        "it. If it's too low, some entries are sent again. Only matchIndex counts toward a commit."
     )
     damaged_commit = Text(
         "Now and then, a follower resets commitIndex and lastApplied to 0, and empties its state machine. It "
         "has no snapshot."
     )
     damaged_commit_why = Text(
-        "Every restart does exactly this. The next AppendEntries tells it what is committed, and it applies the "
+        "Every restart does exactly this. The next AppendEntries tells the server what's committed, and it applies the "
         "same entries again."
     )
     check_quorum_shown = Text(
-        "S1 is cut off, hears from no majority, and steps down. The others elect a leader, and commit a write."
+        "S1 is cut off, doesn't hear from a majority, and steps down. The others elect a leader and commit a write."
     )
     match_shown = Text(
         "A late reply lowers S1's matchIndex for S2 from 2 to 1. The lab reports that, because Figure 2 forbids it. "
-        "But commitIndex stays, and the reply to the next heartbeat repairs it."
+        "But commitIndex doesn't change, and the reply to the next heartbeat repairs matchIndex."
     )
     wrong_next_shown = Text(
         "The new leader's nextIndex for S3 is too high, as it could be after such a fault. S3 rejects the request, "
-        "nextIndex falls, and S3 gets every entry."
+        "nextIndex decreases, and S3 gets every entry."
     )
-    one_entry_shown = Text("S3 lacks four entries. It gets them one by one, and ends with the leader's log.")
+    one_entry_shown = Text("S3 lacks four entries. It gets them one by one, and ends up with the leader's log.")
     disk_first_shown = Text(
-        "S1's disk is slow. The followers get the entry only once S1 has written it, and then it commits."
+        "S1's disk is slow. The followers get the entry only after S1 has written it, and then it commits."
     )
     twice_shown = Text(
-        "S2 gets a RequestVote twice and grants it twice, but S1 counts one vote. S2 then gets an entry twice, and "
+        "S2 gets a RequestVote twice and grants it twice, but S1 counts one vote. S2 then gets an entry twice and "
         "stores it once."
     )
     pre_vote_shown = Text(
-        "S3 is cut off, and keeps asking without raising its term. When it is back and S1 crashes, the two others "
+        "S3 is cut off and keeps asking without incrementing its term. When it's back and S1 crashes, the other two "
         "still elect a leader."
     )
     next_from_reply_shown = Text(
@@ -219,18 +219,18 @@ class ChangeTexts(Texts):
         "candidate's log is also at least as long."
     )
     term_and_length_why = Text(
-        "A long log with an old last term and a short log with a later one refuse each other in every term. Fewer "
-        "votes never elect a wrong leader."
+        "A server with a long log and an old last term, and one with a short log and a later last term, refuse each "
+        "other in every term. Granting fewer votes can't elect the wrong leader."
     )
     repeated = Text("A voter refuses a repeated RequestVote, even from the candidate that it has voted for.")
     repeated_why = Text(
         "This only matters if the first reply is lost. At worst that election fails, and the next term frees the vote."
     )
-    repeated_shown = Text("S2's vote is lost, and S2 refuses the repeated request. S1 stands again, and wins term 2.")
+    repeated_shown = Text("S2's vote is lost, and S2 refuses the repeated request. S1 tries again and wins term 2.")
     one_by_one = Text(
         "Every rejected AppendEntries lowers nextIndex by exactly one, however far behind the follower is."
     )
-    one_by_one_why = Text("This is the rule of Figure 2. Skipping further back only saves round trips (§5.3).")
+    one_by_one_why = Text("This is the rule in Figure 2. Skipping further back only saves round trips (§5.3).")
     one_by_one_shown = Text(
         "S3's log is empty. It rejects three requests, each one entry further back, and then gets every entry."
     )
@@ -241,8 +241,8 @@ class ChangeTexts(Texts):
         "A leader sends a follower no further entries until it has replied, or until the next heartbeat is due."
     )
     one_request_why = Text(
-        "The entries are only sent later, and Raft tolerates any delay. The heartbeat ends every wait, so a lost "
-        "reply does not stop the leader for ever."
+        "The entries are only sent later, and Raft tolerates any delay. The next heartbeat always ends the wait, so a "
+        "lost reply doesn't block the leader forever."
     )
 
 

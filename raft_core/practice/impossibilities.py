@@ -23,23 +23,23 @@ class ProofTexts(Texts):
     """The sentences of the proofs."""
 
     decreasing = Text(
-        "In the log of {server}, entry {index} of term {term} follows an entry of term {before}. "
-        "A leader never has entries of a later term than its own, so the terms in a log never decrease."
+        "In {server}'s log, entry {index} from term {term} follows an entry from term {before}. A leader never has "
+        "entries from a later term than its own, so the terms in a log never decrease."
     )
     log_matching = Text(
-        "{one} and {other} both have an entry of term {term} at index {index}, so their logs must be equal up to there "
-        "(Log Matching, §5.3). But they differ at index {differing}."
+        "{one} and {other} both have an entry from term {term} at index {index}, so their logs must be equal up to "
+        "there (Log Matching, §5.3). But they differ at index {differing}."
     )
     two_leaders = Text(
-        "The entries of term {term} start at index {first} on {one}, but at index {second} on {other}. "
-        "A term has only one leader, which only appends to its log, so its entries start at one index (§5.2, §5.3)."
+        "The entries from term {term} start at index {first} on {one}, but at index {second} on {other}. A term has "
+        "only one leader, which only appends to its log, so they can't start at two indices (§5.2, §5.3)."
     )
     elected_empty = Text(
         "The leader of term {term} wrote its first entry at index 1, so its log was empty when it won."
     )
     elected_with = Text(
-        "The leader of term {term} wrote its first entry at index {first}, "
-        "so its log ended with entry {index} of term {last_term} when it won."
+        "The leader of term {term} wrote its first entry at index {first}, so its log ended with entry {index} from "
+        "term {last_term} when it won."
     )
     entry = Text("entry {index} of {server}")
     refusers = Text(
@@ -50,7 +50,7 @@ class ProofTexts(Texts):
         "But {entry} is from an earlier term, and more up to date than that. Some server had it then, and would have "
         "refused its vote."
     )
-    too_few = Text("That leaves at most {votes} of the {size} votes, which is no majority (§5.4.1).")
+    too_few = Text("That leaves at most {votes} of the {size} votes, which isn't a majority (§5.4.1).")
 
 
 class Rule(Enum):

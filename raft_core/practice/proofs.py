@@ -26,37 +26,39 @@ class ProveItTexts(Texts):
     lost_entry = Text("Elect a leader that lacks a committed entry.")
     different_entries = Text("Make two servers apply different entries at the same index.")
     look_leaders = Text(
-        "Look at each server's term and vote. Who can still stand in that term, and whose votes does it need?"
+        "Look at each server's term and vote. Who can still be a candidate in that term, and whose votes does it need?"
     )
     look_lost = Text(
-        "Look at the logs. Which entry is committed or can be, who lacks it, and whose votes does it need?"
+        "Look at the logs. Which entry is committed or could be? Which server lacks it, and whose votes does that "
+        "server need?"
     )
     look_different = Text(
-        "Look for an index at which the logs differ. A server applies its entry once it learns of the commit."
+        "Look for an index where the logs differ. A server applies its entry once it learns about the commit."
     )
     watch_unchanged = Text("Watch unchanged Raft")
-    unchanged = Text("These servers follow Raft's own rules. The moves of the solution do no harm.")
+    unchanged = Text("These servers follow Raft's own rules. The solution's moves do no harm.")
 
-    votes_twice = Text("Any two majorities share a server. Let a candidate of term 1 reach one that has voted for S1.")
+    votes_twice = Text("Any two majorities share a server. Let a term 1 candidate reach a server that voted for S1.")
     own_vote = Text("A server that has won with its own vote still has an empty votedFor, so it can vote for a rival.")
     clears = Text("A server can vote again in the same term, but only after it has heard from the winner.")
     lost_vote = Text("A server that has voted for S1 can vote again in term 1, once it has forgotten that vote.")
-    replies = Text("Two servers are no majority of five, unless a vote arrives twice.")
-    half = Text("Two pairs of servers need not share one. Each candidate must be the first to reach one voter.")
-    late_votes = Text("A vote of term 1 is on its way to S1. Let it arrive in term 2, in which S2 votes for S3.")
+    replies = Text("Two servers aren't a majority of five, unless a vote arrives twice.")
+    half = Text("Two pairs of servers don't have to overlap. Each candidate must be the first to reach one voter.")
+    late_votes = Text("A vote from term 1 is on its way to S1. Let it arrive in term 2, when S2 votes for S3.")
     ignores_logs = Text("Every majority includes a server with the committed entry, but that server no longer refuses.")
     last_terms = Text(
         "A log can end in the latest term and still be too short. Only one of the two stragglers has such a log."
     )
     lengths = Text(
-        "S1 has the longest log, but its last entries are old. It must stand in a term in which nobody has voted."
+        "S1 has the longest log, but its last entries are old. It must start an election in a term where nobody has "
+        "voted."
     )
     known_commits = Text(
-        "One server has the committed entry, but has not learnt that it is committed. It does not defend it."
+        "One server has the committed entry but hasn't learned that it's committed, so it doesn't protect the entry."
     )
     old_terms = Text(
-        "Let S1 commit entry 2 by copying it to a majority. S5's last entry has a later term, so S5 can still win, "
-        "in a term in which nobody has voted (Figure 8)."
+        "Let S1 commit entry 2 by copying it to a majority. S5's last entry has a later term, so S5 can still win, in "
+        "a term where nobody has voted (Figure 8)."
     )
     truncates = Text(
         "Let the write overtake the older heartbeat. S2 acknowledges the entry, and the heartbeat then deletes it, "

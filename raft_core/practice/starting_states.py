@@ -18,33 +18,33 @@ class StartTexts(Texts):
     """The reasons why a starting state is unreachable."""
 
     term_behind_log = Text(
-        "{server} is in term {term}, but has an entry of term {last_term}. A server adopts every higher term that it "
+        "{server} is in term {term}, but has an entry from term {last_term}. A server adopts every higher term that it "
         "sees (§5.1)."
     )
     commit_beyond_log = Text(
-        "The commitIndex of {server} is {commit}, but its log ends at index {index}. A server commits only entries "
-        "that it has (Figure 2)."
+        "{server}'s commitIndex is {commit}, but its log ends at index {index}. A server commits only entries that it "
+        "has (Figure 2)."
     )
     vote_in_term_zero = Text("{server} has voted in term 0. A candidate increments its term first (§5.2).")
     vote_for_earlier = Text(
         "{server} voted for {candidate} in term {term}, but {candidate} is only in term {earlier}. A candidate asks "
-        "for votes in its own term, and terms never go back (§5.1, §5.2)."
+        "for votes in its own term, and terms never decrease (§5.1, §5.2)."
     )
     candidate_voted_otherwise = Text(
         "{server} voted for {candidate} in term {term}, but {candidate} voted for {other}. A candidate votes for "
         "itself (§5.2)."
     )
     too_few_in_term = Text(
-        "There are entries of term {term}, so it had a leader. That takes {needed} votes, and only {count} of the "
+        "There are entries from term {term}, so it had a leader. That takes {needed} votes, and only {count} of the "
         "servers reached that term (§5.2)."
     )
     votes_are_split = Text(
-        "There are entries of term {term}, so it had a leader. But with these votes nobody can have had {needed}, "
-        "because each server votes once in a term (§5.2)."
+        "There are entries from term {term}, so it had a leader. But with these votes nobody could have gotten "
+        "{needed}, because each server votes once per term (§5.2)."
     )
     commit_on_minority = Text(
-        "{server} has committed entry {index}, but only {count} of the {size} logs have it. A committed entry is on "
-        "a majority, and stays there (§5.3)."
+        "{server} has committed entry {index}, but only {count} of the {size} logs have it. A committed entry is on a "
+        "majority and stays there (§5.3)."
     )
     commit_not_safe = Text(
         "{server} has committed entry {index}, but a leader without that entry could still be elected. Raft commits "

@@ -11,17 +11,17 @@ class TrialTexts(Texts):
     """The hint for each situation."""
 
     rivals = Text(
-        "Let two servers stand in the same term, and choose the order in which their messages arrive, or arrive twice."
+        "Start two candidates in the same term. Choose the order in which their messages arrive, or deliver some twice."
     )
-    even_split = Text("Take four servers, and split them into two pairs.")
+    even_split = Text("Take four servers and split them into two pairs.")
     stale_candidate = Text(
-        "Commit an entry on two of three servers. Then let the third stand, with any log that it can have."
+        "Commit an entry on two of three servers. Then let the third start an election, with any log it could have."
     )
     equal_logs = Text("Let the leader crash when all logs are the same.")
-    election = Text("Let the leader crash, and follow the other servers through the next few terms.")
-    timers = Text("Start all servers at the same moment, and follow their timers through a few terms.")
+    election = Text("Let the leader crash and follow the other servers through the next few terms.")
+    timers = Text("Start all servers at the same moment and follow their timers through a few terms.")
     inherited_entry = Text(
-        "Elect a leader that has an uncommitted entry of an earlier term, and follow its commitIndex."
+        "Elect a leader that has an uncommitted entry from an earlier term, and follow its commitIndex."
     )
     diverged_log = Text(
         "Give a follower a log that differs from the leader's, and follow the next AppendEntries to it."
@@ -29,8 +29,8 @@ class TrialTexts(Texts):
     late_message = Text("Let an AppendEntries or its reply arrive after a newer one.")
     one_write = Text("Follow one write to its commit, and let some of its messages get lost.")
     restart = Text("Let a server crash and restart just after it has replied to a request.")
-    new_term = Text("Let a new term begin just while the lock is released.")
-    cut_off = Text("Cut one server off from the others, and try both the leader and a follower.")
+    new_term = Text("Let a new term begin right when the lock is released.")
+    cut_off = Text("Cut one server off from the others and try both the leader and a follower.")
     discarded_entry = Text("Let a follower need exactly the last entry that the leader has discarded.")
 
 

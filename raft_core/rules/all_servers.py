@@ -62,17 +62,17 @@ OBSERVED_TERM: Final = Choice[Node, Message, int](
     ("node", "message"),
     "5.1",
     lambda node, message: max(node.current_term, message.term),
-    "{value}: {message.type_name} says {message.term}, {node.name} was in {node.current_term}",
+    "{value}: {message.type_name} says {message.term}, and {node.name} was in {node.current_term}",
 )
 
 VOTE_IN_NEW_TERM: Final = Choice[Node, Message, int](
     "vote_in_new_term",
-    "What becomes of {node.name}'s vote in the new term?",
+    "What happens to {node.name}'s vote in the new term?",
     "Rules for all servers, Figure 2",
     ("node", "message"),
     "5.2",
     lambda node, message: NOBODY,
-    "it is free again: the one for {node.voted_for_name} was for term {node.current_term}",
+    "it's free again: the vote for {node.voted_for_name} applied to term {node.current_term}",
     words=server_name,
     instead=((lambda node, message, vote: node.voted_for == NOBODY, "it is free: a new term brings a new vote"),),
 )
@@ -103,20 +103,20 @@ MAY_ANSWER: Final = Judgement[Node, Message](
         Clause(
             "vote_durable",
             "Figure 2",
-            "Is everything that it decided on disk?",
+            "Is everything it decided on disk?",
             lambda node, message: node.is_durable,
             "the disk has term {node.disk.current_term}, its vote and its log",
-            "what it wrote last is not on disk yet, and this message waits for it",
+            "its latest write isn't on disk yet, and this message waits for it",
             instead=MESSAGE_WAITS,
             asked=lambda node, message: not _promises_entries(node, message),
         ),
         Clause(
             "log_durable",
             "Figure 2",
-            "Is everything that it decided on disk?",
+            "Is everything it decided on disk?",
             lambda node, message: node.is_durable,
             "the log is on disk up to {node.durable_index}",
-            "what it wrote last is not on disk yet, and this message waits for it",
+            "its latest write isn't on disk yet, and this message waits for it",
             instead=MESSAGE_WAITS,
             asked=_promises_entries,
         ),
@@ -132,7 +132,7 @@ APPLIES_UNTIL: Final = Choice[Node, None, int](
     lambda node, _: node.commit_index,
     "up to commitIndex {value}",
     instead=(
-        (lambda node, _, until: until == 0, "none: it knows of none that is committed"),
+        (lambda node, _, until: until == 0, "none: it doesn't know of any committed entry"),
         (
             lambda node, _, until: until <= node.last_applied,
             "none: it has applied everything up to commitIndex {value}",
@@ -147,8 +147,8 @@ APPLIES_NEXT: Final = Choice[Node, int, int](
     ("node", "until"),
     "5.3",
     lambda node, until: node.last_applied + 1,
-    "with {value}, and then one by one up to {until}; lastApplied was {node.last_applied}",
-    instead=((lambda node, until, first: first == until, "with {value}; lastApplied was {node.last_applied}"),),
+    "entry {value}, then each one up to {until}; lastApplied was {node.last_applied}",
+    instead=((lambda node, until, first: first == until, "entry {value}; lastApplied was {node.last_applied}"),),
 )
 
 MAY_EXECUTE: Final = Judgement[Node, Command](
@@ -160,15 +160,16 @@ MAY_EXECUTE: Final = Judgement[Node, Command](
         Clause(
             "new_serial_number",
             "8",
-            "Is this request new, and not a retry?",
+            "Is this a new request rather than a retry?",
             lambda node, command: not command.client_id or node.machine.answer_to(command) is None,
-            "request number {command.serial_number} of {command.client_id} has not been executed yet",
-            "request number {command.serial_number} of {command.client_id} was executed, and gets the same answer",
+            "request number {command.serial_number} from {command.client_id} hasn't been executed yet",
+            "request number {command.serial_number} from {command.client_id} was already executed and gets the same "
+            "answer",
             instead=(
                 (lambda node, command, new: not command.client_id, "it was in the log when the cluster began"),
                 (
                     lambda node, command, new: not new and _is_outdated(node, command),
-                    "{command.client_id} no longer waits for request number {command.serial_number}",
+                    "{command.client_id} is no longer waiting for request number {command.serial_number}",
                 ),
             ),
         ),
@@ -182,7 +183,7 @@ FORGETS_SESSIONS: Final = Choice[Node, ApplyProgress, "tuple[str, ...]"](
     ("node", "moment"),
     "diss. 6.3",
     lambda node, moment: (),
-    "{value}: no session ends, for all replicas must forget at the same point of the log or not at all",
+    "{value}: sessions never expire, because all replicas must forget a client at the same log index or not at all",
 )
 
 SURVIVES_RESTART: Final = Choice[Node, Durable, Durable](

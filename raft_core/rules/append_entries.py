@@ -51,7 +51,7 @@ ANSWERS_OLD_LEADER: Final = Judgement[Node, AppendEntries](
         Clause(
             "always",
             "5.1",
-            "Must an outdated leader learn of the newer term?",
+            "Must an outdated leader learn about the newer term?",
             lambda node, request: True,
             "{node.name} is in term {node.current_term} and says so",
             "{node.name} stays silent",
@@ -71,7 +71,7 @@ ACCEPTS_ENTRIES: Final = Judgement[Node, AppendEntries](
             "Is the leader's term current?",
             lambda node, request: request.term >= node.current_term,
             "{request.term} ≥ {node.current_term}",
-            "{request.term} < {node.current_term}: a leader of an older term is no longer leader",
+            "{request.term} < {node.current_term}: a leader from an older term is no longer the leader",
             objection=old_term,
         ),
         Clause(
@@ -91,7 +91,7 @@ ACCEPTS_ENTRIES: Final = Judgement[Node, AppendEntries](
             "Does the entry at prevLogIndex have prevLogTerm?",
             _prev_log_term_matches,
             "the entry at {request.prev_log_index} has prevLogTerm {request.prev_log_term}",
-            "the entry at {request.prev_log_index} does not have prevLogTerm {request.prev_log_term}",
+            "the entry at {request.prev_log_index} doesn't have prevLogTerm {request.prev_log_term}",
             objection=lambda node, request: because(
                 Objections.other_entry, server=node.name, index=request.prev_log_index, term=request.prev_log_term
             ),
@@ -99,7 +99,7 @@ ACCEPTS_ENTRIES: Final = Judgement[Node, AppendEntries](
                 (lambda node, request, same: request.prev_log_index == 0, "nothing comes before the first entry"),
                 (
                     lambda node, request, same: request.prev_log_index < node.log.base_index,
-                    "index {request.prev_log_index} is in its snapshot: it is committed, and the same everywhere",
+                    "index {request.prev_log_index} is in its snapshot: it's committed, so it's the same everywhere",
                 ),
                 (
                     lambda node, request, same: request.prev_log_index > node.log.last_index,
@@ -112,14 +112,14 @@ ACCEPTS_ENTRIES: Final = Judgement[Node, AppendEntries](
 
 VOTE_UNDER_LEADER: Final = Choice[Node, AppendEntries, ServerId](
     "vote_under_leader",
-    "What becomes of {node.name}'s vote now that it knows the leader?",
+    "What happens to {node.name}'s vote now that it knows the leader?",
     "RequestVote, Figure 2",
     ("node", "request"),
     "5.2",
     lambda node, request: node.voted_for,
-    "it stays with {node.voted_for_name}: a vote holds for the whole of term {node.current_term}",
+    "it stays with {node.voted_for_name}: a vote holds for all of term {node.current_term}",
     words=server_name,
-    instead=((lambda node, request, vote: vote == NOBODY, "nothing: it has not voted in term {node.current_term}"),),
+    instead=((lambda node, request, vote: vote == NOBODY, "nothing: it hasn't voted in term {node.current_term}"),),
 )
 
 COMPARES_LOG: Final = Judgement[Node, AppendEntries](
@@ -131,17 +131,17 @@ COMPARES_LOG: Final = Judgement[Node, AppendEntries](
         Clause(
             "has_entries",
             "5.3",
-            "Does the request bring entries?",
+            "Does the request contain entries?",
             lambda node, request: bool(request.entries),
-            "it brings entries after index {request.prev_log_index}",
-            "it brings none: a heartbeat leaves the log as it is",
+            "it contains entries after index {request.prev_log_index}",
+            "it's a heartbeat, which leaves the log unchanged",
         ),
     ),
 )
 
 MERGED_LOG: Final = Choice[Node, AppendEntries, Merge](
     "merged_log",
-    "What becomes of {node.name}'s log?",
+    "What happens to {node.name}'s log?",
     "AppendEntries, Figure 2",
     ("node", "request"),
     "5.3",
@@ -150,11 +150,11 @@ MERGED_LOG: Final = Choice[Node, AppendEntries, Merge](
     instead=(
         (
             lambda node, request, merged: merged.keep < node.log.last_index,
-            "it stays up to {value.keep}; what follows, up to {node.log.last_index}, conflicts with the new entries",
+            "it stays up to {value.keep}; the rest, up to {node.log.last_index}, conflicts with the new entries",
         ),
         (
             lambda node, request, merged: merged.skip == len(request.entries),
-            "all of it stays: it has the new entries already",
+            "all of it stays: it already has the new entries",
         ),
     ),
 )
@@ -166,7 +166,7 @@ ACKNOWLEDGED_INDEX: Final = Choice[Node, AppendEntries, int](
     ("node", "request"),
     "5.3",
     lambda node, request: request.prev_log_index + len(request.entries),
-    "up to {value}, the last entry that the request speaks of; its own log ends at {node.log.last_index}",
+    "up to {value}, the last entry that the request covers; its own log ends at {node.log.last_index}",
 )
 
 FOLLOWER_COMMIT_INDEX: Final = Choice[Node, AppendEntries, int](
@@ -178,7 +178,7 @@ FOLLOWER_COMMIT_INDEX: Final = Choice[Node, AppendEntries, int](
     lambda node, request: max(
         node.commit_index, min(request.leader_commit, request.prev_log_index + len(request.entries))
     ),
-    "up to {value}: leaderCommit is {request.leader_commit}, and the entries are known to be the leader's up to "
+    "up to {value}: leaderCommit is {request.leader_commit}, and the entries are known to match the leader's up to "
     "{request.last_index}",
     instead=(
         (

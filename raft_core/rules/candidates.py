@@ -21,37 +21,37 @@ NO_VOTES: Final = "no vote was counted before"
 
 MAY_CAMPAIGN: Final = Judgement[Node, str](
     "may_campaign",
-    "May {node.name} stand for election?",
+    "May {node.name} start an election?",
     "Rules for followers, Figure 2",
     ("node", "trigger"),
     (
         Clause(
             "timer_ran_out",
             "5.2",
-            "Is it time to stand?",
+            "Is it time to start an election?",
             lambda node, trigger: not isinstance(node.role, Leader),
-            "its election timer ran out",
-            "{node.name} leads term {node.current_term} itself",
+            "its election timer expired",
+            "{node.name} is the leader of term {node.current_term}",
             instead=(
-                (lambda node, trigger, due: due and trigger == BY_HAND, "somebody let its election timer run out"),
-                (lambda node, trigger, due: due and trigger == BY_TRANSFER, "the leader hands over to it"),
+                (lambda node, trigger, due: due and trigger == BY_HAND, "somebody forced its election timer to expire"),
+                (lambda node, trigger, due: due and trigger == BY_TRANSFER, "the leader is handing over to it"),
             ),
         ),
         Clause(
             "voter",
             "diss. 4.2.2",
-            "Does its configuration let it stand?",
+            "Does its configuration let it be a candidate?",
             may_stand,
             "its configuration is {node.configuration.words}",
-            "its configuration is {node.configuration.words}, and {node.name} does not vote in it",
+            "its configuration is {node.configuration.words}, and {node.name} doesn't vote in it",
             instead=(
                 (
                     lambda node, trigger, stands: not node.configuration.members,
-                    "it does not know yet who the members are",
+                    "it doesn't know who the members are yet",
                 ),
                 (
                     lambda node, trigger, stands: stands and not node.configuration.is_voter(node.id),
-                    "{node.configuration.words}, its latest, is without it, but may not be committed yet",
+                    "its latest configuration, {node.configuration.words}, excludes it but may not be committed yet",
                 ),
             ),
         ),
@@ -60,7 +60,7 @@ MAY_CAMPAIGN: Final = Judgement[Node, str](
 
 CANDIDATE_VOTE: Final = Choice[Node, None, ServerId](
     "candidate_vote",
-    "For whom does {node.name} vote in its own election?",
+    "Who does {node.name} vote for in its own election?",
     "Rules for candidates, Figure 2",
     ("node", "_"),
     "5.2",
@@ -78,7 +78,7 @@ COUNTS_OWN_VOTE: Final = Judgement[Node, Candidate](
         Clause(
             "once",
             "5.2",
-            "Is this the first time that it is counted?",
+            "Is this the first time it's been counted?",
             lambda node, candidate: node.id not in candidate.votes,
             "votes so far: {node.voters_so_far}",
             "votes so far: {node.voters_so_far}",
@@ -87,10 +87,10 @@ COUNTS_OWN_VOTE: Final = Judgement[Node, Candidate](
         Clause(
             "durable",
             "Figure 2",
-            "Is everything that it decided on disk?",
+            "Is everything it decided on disk?",
             lambda node, candidate: node.is_durable,
             "term {node.disk.current_term} and the vote are on disk",
-            "what it wrote last is not on disk yet, and its own vote waits for it",
+            "its latest write isn't on disk yet, and its own vote waits for it",
             instead=VOTE_WAITS,
         ),
     ),
@@ -116,7 +116,7 @@ COUNTS_VOTE: Final = Judgement[Node, RequestVoteReply](
             "Was the vote given in this term?",
             lambda node, reply: reply.term == node.current_term,
             "{reply.term} = {node.current_term}",
-            "{reply.term} ≠ {node.current_term}: a vote holds for one term only",
+            "{reply.term} ≠ {node.current_term}: a vote holds for only one term",
         ),
         Clause(
             "granted",
@@ -129,10 +129,10 @@ COUNTS_VOTE: Final = Judgement[Node, RequestVoteReply](
         Clause(
             "once",
             "5.2",
-            "Is this the first time that it is counted?",
+            "Is this the first time it's been counted?",
             lambda node, reply: isinstance(node.role, Candidate) and reply.source not in node.role.votes,
             "votes so far: {node.voters_so_far}",
-            "votes so far: {node.voters_so_far}; the same voter does not count twice",
+            "votes so far: {node.voters_so_far}; the same voter doesn't count twice",
             instead=((lambda node, reply, new: not node.votes, NO_VOTES),),
         ),
     ),
@@ -140,7 +140,7 @@ COUNTS_VOTE: Final = Judgement[Node, RequestVoteReply](
 
 QUORUM: Final = Choice[Node, "tuple[int, ...]", int](
     "quorum",
-    "How many of the voters are enough?",
+    "How many voters are enough?",
     "Rules for candidates, Figure 2",
     ("node", "voters"),
     "5.2",
@@ -157,7 +157,7 @@ WINS_ELECTION: Final = Judgement[Node, Tally](
         Clause(
             "majority",
             "5.2",
-            "Did enough of the voters say yes?",
+            "Did enough voters say yes?",
             lambda node, tally: tally.is_reached,
             "{tally.words}: {tally.who}",
             "{tally.words}: {tally.who}",

@@ -41,14 +41,14 @@ class Target(NamedTuple):
 
 STAYS_IN_OFFICE: Final = Judgement[Node, Tally](
     "stays_in_office",
-    "Does {node.name} stay in office?",
+    "Does {node.name} remain leader?",
     "dissertation 6.2",
     ("node", "tally"),
     (
         Clause(
             "hears_quorum",
             "diss. 6.2",
-            "Did enough of the voters answer within a minimum election timeout?",
+            "Did enough voters answer within a minimum election timeout?",
             lambda node, tally: tally.is_reached,
             "{tally.words} answered in that time: {tally.who}",
             "{tally.words} answered in that time: {tally.who}; others may have elected a leader, and clients should "
@@ -77,23 +77,23 @@ MAY_TRANSFER: Final = Judgement[Node, Target](
             "Is it another server?",
             lambda node, target: target.server != node.id,
             "{target.name} is another server",
-            "{target.name} leads already",
+            "{target.name} is already the leader",
         ),
         Clause(
             "voter",
             "diss. 3.10",
-            "Can the other be elected?",
+            "Can the target be elected?",
             lambda node, target: target.server in node.configuration.voters,
             "{target.name} is a voter",
-            "{target.name} is not a voter of {node.configuration.words}",
+            "{target.name} isn't a voter in {node.configuration.words}",
         ),
         Clause(
             "none_pending",
             "diss. 3.10",
-            "Is no other transfer under way?",
+            "Is this the only transfer?",
             lambda node, target: not isinstance(node.role, Leader) or node.role.transfer_to == NOBODY,
-            "none is under way",
-            "{node.name} is handing over already",
+            "no other transfer is in progress",
+            "{node.name} is already handing over",
         ),
     ),
 )
@@ -109,15 +109,15 @@ GIVES_TRANSFER_UP: Final = Judgement[Node, Waiting](
             "diss. 3.10",
             "Has it waited for an election timeout?",
             lambda node, waiting: waiting.since_us >= waiting.timeout_us,
-            "it took {waiting.since} of {waiting.timeout}: clients have waited long enough",
-            "it took {waiting.since} of {waiting.timeout}",
+            "it has waited {waiting.since} of {waiting.timeout}: clients have waited long enough",
+            "it has waited {waiting.since} of {waiting.timeout}",
         ),
     ),
 )
 
 OBEYS_TIMEOUT_NOW: Final = Judgement[Node, TimeoutNow](
     "obeys_timeout_now",
-    "Does {node.name} stand for election at once?",
+    "Does {node.name} start an election immediately?",
     "dissertation 3.10",
     ("node", "request"),
     (
@@ -135,7 +135,7 @@ OBEYS_TIMEOUT_NOW: Final = Judgement[Node, TimeoutNow](
             "Is another server the leader?",
             lambda node, request: not isinstance(node.role, Leader),
             "{node.name} is {node.role_words}",
-            "{node.name} leads itself",
+            "{node.name} is the leader",
         ),
     ),
 )

@@ -50,15 +50,15 @@ ACCEPTS_COMMAND: Final = Judgement[Node, Command](
             "Is it the leader?",
             lambda node, command: isinstance(node.role, Leader),
             "{node.name} leads term {node.current_term}",
-            "{node.name} is {node.role_words}; only a leader takes commands",
+            "{node.name} is {node.role_words}; only a leader accepts commands",
         ),
         Clause(
             "in_office",
             "diss. 3.10",
-            "Is it staying in office?",
+            "Is it staying on as leader?",
             lambda node, command: not isinstance(node.role, Leader) or node.role.transfer_to == NOBODY,
-            "no transfer of leadership is under way",
-            "{node.name} is handing leadership over; a command taken now would hold the new leader up",
+            "no leadership transfer is in progress",
+            "{node.name} is transferring leadership; accepting a command now would delay the new leader",
         ),
     ),
 )
@@ -95,14 +95,14 @@ def _is_from_stranger(node: Node, reply: AppendEntriesReply) -> bool:
 
 COUNTS_AS_MATCH: Final = Judgement[Node, AppendEntriesReply](
     "counts_as_match",
-    "Does {node.name} count this reply towards matchIndex?",
+    "Does {node.name} count this reply toward matchIndex?",
     "Rules for leaders, Figure 2",
     ("node", "reply"),
     (
         Clause(
             "leads",
             "5.3",
-            "Does it still lead?",
+            "Is it still the leader?",
             lambda node, reply: isinstance(node.role, Leader),
             "{node.name} leads term {node.current_term}",
             "{node.name} is {node.role_words}",
@@ -113,7 +113,7 @@ COUNTS_AS_MATCH: Final = Judgement[Node, AppendEntriesReply](
             "Is the follower still a member?",
             lambda node, reply: not _is_from_stranger(node, reply),
             "it is",
-            "{node.name} does not replicate to {reply.source_name} any more",
+            "{node.name} no longer replicates to {reply.source_name}",
             asked=_is_from_stranger,
         ),
         Clause(
@@ -122,7 +122,7 @@ COUNTS_AS_MATCH: Final = Judgement[Node, AppendEntriesReply](
             "Is the reply from the current term?",
             lambda node, reply: reply.term == node.current_term,
             "{reply.term} = {node.current_term}",
-            "{reply.term} ≠ {node.current_term}: it speaks of a log that may be gone",
+            "{reply.term} ≠ {node.current_term}: it describes a log that may be gone",
         ),
         Clause(
             "success",
@@ -130,7 +130,7 @@ COUNTS_AS_MATCH: Final = Judgement[Node, AppendEntriesReply](
             "Were the entries accepted?",
             lambda node, reply: reply.success,
             "accepted up to {reply.match_index}",
-            "the follower did not have the leader's entry at index {reply.prev_log_index}",
+            "the follower didn't have the leader's entry at index {reply.prev_log_index}",
         ),
     ),
 )
@@ -143,11 +143,11 @@ def told_to_client(outcome: str) -> str:
 
 DISK_LOST: Final = (
     "{refused.follower} has acknowledged index {refused.progress.match_index}. Either this refusal is late, or "
-    "{refused.follower} has lost its disk: then remove {refused.follower} and add it again"
+    "{refused.follower} has lost its disk. In that case, remove {refused.follower} and add it again"
 )
 MATCH_DENIED: Final = (
-    "right after matchIndex, up to which the follower has acknowledged everything. Either this refusal is late, or the "
-    "follower has lost its disk: then remove it and add it again"
+    "right after matchIndex, because the follower has acknowledged everything up to there. Either this refusal is "
+    "late, or the follower has lost its disk. In that case, remove it and add it again"
 )
 
 HEEDS_REFUSAL: Final = Judgement[Node, FollowerRefusal](
@@ -159,7 +159,7 @@ HEEDS_REFUSAL: Final = Judgement[Node, FollowerRefusal](
         Clause(
             "sends_entries",
             "7",
-            "Does it send entries?",
+            "Is it sending entries?",
             lambda node, refused: refused.progress.mode != SNAPSHOT,
             "no snapshot is on its way to {refused.follower}",
             "a snapshot is on its way to {refused.follower}",
@@ -169,8 +169,8 @@ HEEDS_REFUSAL: Final = Judgement[Node, FollowerRefusal](
             "Figure 2",
             "Does the refusal say anything new?",
             lambda node, refused: refused.is_news,
-            "{refused.follower} does not have the leader's entry at index {refused.reply.prev_log_index}",
-            "{node.name} has asked {refused.follower} after another index since, and waits for that answer",
+            "{refused.follower} doesn't have the leader's entry at index {refused.reply.prev_log_index}",
+            "{node.name} has since asked {refused.follower} about another index and is waiting for that answer",
             instead=(
                 (
                     lambda node, refused, news: not news and refused.reply.prev_log_index == 0,
@@ -187,12 +187,12 @@ HEEDS_REFUSAL: Final = Judgement[Node, FollowerRefusal](
 
 MATCH_INDEX_IN_OFFICE: Final = Choice[Node, ServerId, int](
     "match_index_in_office",
-    "What does {node.name} know of a follower's log when it takes office?",
+    "What does {node.name} know about a follower's log when it becomes leader?",
     "State on leaders, Figure 2",
     ("node", "peer"),
     "5.3",
     lambda node, peer: 0,
-    "nothing: matchIndex begins at {value}, reinitialized after each election",
+    "nothing: matchIndex starts at {value}, reinitialized after each election",
 )
 
 HEARTBEAT_AFTER: Final = Choice[Node, ServerId, int](
@@ -202,12 +202,12 @@ HEARTBEAT_AFTER: Final = Choice[Node, ServerId, int](
     ("node", "peer"),
     "5.3",
     lambda node, peer: known_next(node, peer) - 1,
-    "after {value}, the last entry sent: should something have been lost, the follower will say so",
+    "{value}, the last entry sent: if something was lost, the follower will say so",
 )
 
 SENDS_HEARTBEAT_FIRST: Final = Judgement[Node, ServerId](
     "sends_heartbeat_first",
-    "Does {node.name} send its heartbeat although its disk has not written everything?",
+    "Does {node.name} send its heartbeat before all its disk writes finish?",
     "Rules for leaders, Figure 2",
     ("node", "peer"),
     (
@@ -241,7 +241,7 @@ OUTCOME_WITHOUT_OFFICE: Final = Choice[Node, Command, str](
     ("node", "command"),
     "8",
     lambda node, command: "lost",
-    "{value}: the entry of {command.words} may still be committed by another leader",
+    "{value}: the entry for {command.words} may still be committed by another leader",
     words=told_to_client,
 )
 
@@ -252,7 +252,7 @@ MATCH_INDEX: Final = Choice[Node, AppendEntriesReply, int](
     ("node", "reply"),
     "5.3",
     lambda node, reply: max(known_match(node, reply.source), reply.match_index),
-    "{value}: the answer vouches for {reply.match_index}, and what once matched stays matched",
+    "{value}: the reply vouches for {reply.match_index}, and entries that matched before still match",
 )
 
 MATCH_INDEX_WHEN_SENT: Final = Choice[Node, AppendEntries, int](
@@ -267,12 +267,12 @@ MATCH_INDEX_WHEN_SENT: Final = Choice[Node, AppendEntries, int](
 
 OWN_MATCH_INDEX: Final = Choice[Node, None, int](
     "own_match_index",
-    "Up to which index does {node.name} count its own log?",
+    "How much of its own log does {node.name} count?",
     "dissertation 10.2.1",
     ("node", "_"),
     "diss. 10.2.1",
     lambda node, _: node.durable_index,
-    "up to {value}, what is on its own disk; its log ends at {node.log.last_index}",
+    "up to {value}, the part that's on disk; its log ends at {node.log.last_index}",
 )
 
 NEXT_INDEX_AFTER_SUCCESS: Final = Choice[Node, AppendEntriesReply, int](
@@ -282,18 +282,18 @@ NEXT_INDEX_AFTER_SUCCESS: Final = Choice[Node, AppendEntriesReply, int](
     ("node", "reply"),
     "5.3",
     lambda node, reply: max(known_next(node, reply.source), known_match(node, reply.source) + 1),
-    "from {value}: after what was sent, and never at or before matchIndex",
+    "entry {value}: after what was sent, and never at or before matchIndex",
 )
 
 NEXT_INDEX_AFTER_CONFLICT: Final = Choice[Node, AppendEntriesReply, int](
     "next_index_after_conflict",
-    "From which index does {node.name} retry?",
+    "Which index does {node.name} retry from?",
     "Rules for leaders, Figure 2",
     ("node", "reply"),
     "5.3",
     after_conflict,
-    "from {value}: the follower's entry at {reply.prev_log_index} is of term {reply.conflict_term}, and there that "
-    "term begins at {reply.conflict_index}",
+    "from {value}: the follower's entry at {reply.prev_log_index} is from term {reply.conflict_term}, which starts at "
+    "{reply.conflict_index} in its log",
     instead=(
         (
             lambda node, reply, value: value <= known_match(node, reply.source),
@@ -315,7 +315,7 @@ MAY_COMMIT: Final = Judgement[Node, Tally](
         Clause(
             "majority",
             "5.3",
-            "Do enough of the voters hold it?",
+            "Do enough voters have it?",
             lambda node, tally: tally.is_reached,
             "index {tally.subject} is on {tally.words}: {tally.who}",
             "index {tally.subject} is on {tally.words}: {tally.who}",
@@ -325,8 +325,8 @@ MAY_COMMIT: Final = Judgement[Node, Tally](
             "5.4.2",
             "Is the entry from the leader's current term?",
             lambda node, tally: node.log.term_at(tally.subject) == node.current_term,
-            "it is of term {node.current_term}",
-            "it is of a term before {node.current_term}: it commits together with the first entry of this term",
+            "it's from term {node.current_term}",
+            "it's from before term {node.current_term}, so it commits along with this term's first entry",
         ),
     ),
 )

@@ -74,10 +74,10 @@ EFFECTIVE_CONFIGURATION: Final = Choice[Node, None, Configuration](
     ("node", "_"),
     "diss. 4.1",
     lambda node, _: node.configurations[-1][1],
-    "the latest in its log, committed or not: that of index {node.configuration_index}",
+    "the latest in its log, committed or not: the one at index {node.configuration_index}",
     instead=(
-        (lambda node, _, used: node.configuration_index == 0, "the one that it began with"),
-        (lambda node, _, used: node.configuration_index == node.snapshot.index, "that of its snapshot"),
+        (lambda node, _, used: node.configuration_index == 0, "the one it started with"),
+        (lambda node, _, used: node.configuration_index == node.snapshot.index, "the one in its snapshot"),
     ),
 )
 
@@ -88,18 +88,18 @@ CONFIGURATIONS_AFTER_TRUNCATION: Final = Choice[Node, int, "tuple[tuple[int, Con
     ("node", "keep"),
     "diss. 4.1",
     lambda node, keep: node.configurations[:1] + tuple([at for at in node.configurations[1:] if at[0] <= keep]),
-    "those up to index {keep}; an entry that is removed takes its configuration with it",
+    "those up to index {keep}; deleting an entry also deletes its configuration",
     words=lambda kept: kept[-1][1].words,
 )
 
 MAJORITIES: Final = Choice[Node, Configuration, "tuple[tuple[int, ...], ...]"](
     "majorities",
-    "Which groups of voters must each give a majority?",
+    "Which groups of voters each need a majority?",
     "dissertation 4.3",
     ("node", "configuration"),
     "6",
     lambda node, configuration: configuration.majorities,
-    "{value}: while the configuration is joint, the new voters and the old ones, each by themselves",
+    "{value}: while the configuration is joint, the new voters and the old ones, counted separately",
     words=each_group,
 )
 
@@ -110,7 +110,7 @@ COUNTED_SERVERS: Final = Choice[Node, "tuple[int, ...]", "tuple[int, ...]"](
     ("node", "voters"),
     "diss. 4.2.2",
     lambda node, voters: voters,
-    "{value}: the voters; {node.name} is not one of them and does not count itself",
+    "{value}: the voters; {node.name} isn't one of them and doesn't count itself",
     words=server_names,
 )
 
@@ -141,26 +141,26 @@ MAY_CHANGE_MEMBERSHIP: Final = Judgement[Node, Change](
         Clause(
             "in_office",
             "diss. 3.10",
-            "Is it staying in office?",
+            "Is it staying on as leader?",
             lambda node, change: not isinstance(node.role, Leader) or node.role.transfer_to == NOBODY,
-            "no transfer of leadership is under way",
-            "{node.name} is handing leadership over",
+            "no leadership transfer is in progress",
+            "{node.name} is transferring leadership",
         ),
         Clause(
             "own_term_committed",
             "raft-dev 2015",
-            "Has it committed an entry of its own term?",
+            "Has it committed an entry from its own term?",
             lambda node, change: _own_term_committed(node),
-            "the last committed entry is of term {node.current_term}",
-            "nothing of term {node.current_term} is committed yet: an earlier leader's change may still come through",
+            "the last committed entry is from term {node.current_term}",
+            "nothing from term {node.current_term} is committed yet: an earlier leader's change may still take effect",
         ),
         Clause(
             "none_pending",
             "diss. 4.1",
             "Is the previous change finished?",
             lambda node, change: node.configuration_index <= node.commit_index and not node.configuration.is_joint,
-            "the configuration of index {node.configuration_index} is committed",
-            "the configuration of index {node.configuration_index} is still pending ({node.configuration.words}); "
+            "the configuration at index {node.configuration_index} is committed",
+            "the configuration at index {node.configuration_index} is still pending ({node.configuration.words}); "
             "commitIndex is {node.commit_index}",
             instead=(
                 (
@@ -175,7 +175,7 @@ MAY_CHANGE_MEMBERSHIP: Final = Judgement[Node, Change](
             "Does it change anything?",
             lambda node, change: change.applied_to(node.configuration) != node.configuration,
             "the configuration is {node.configuration.words}",
-            "to {change.words} changes nothing; the configuration is {node.configuration.words}",
+            "the request to {change.words} changes nothing; the configuration is {node.configuration.words}",
         ),
         Clause(
             "somebody_votes",
@@ -193,7 +193,7 @@ MAY_CHANGE_MEMBERSHIP: Final = Judgement[Node, Change](
             "its matchIndex has reached commitIndex {node.commit_index}; the dissertation counts rounds instead",
             "its matchIndex is below the leader's commitIndex {node.commit_index}: as a voter it would hold up commits",
             instead=(
-                (_skips_catching_up, "not asked here: they count at once; in the dissertation they first catch up"),
+                (_skips_catching_up, "not checked: they count right away; in the dissertation they catch up first"),
             ),
             asked=_brings_voters,
         ),
@@ -217,17 +217,17 @@ LEAVES_JOINT: Final = Judgement[Node, Placed](
         Clause(
             "once",
             "6",
-            "Has it not been appended yet?",
+            "Does it still need to be appended?",
             lambda node, joint: node.configuration_index == joint.index,
             "C_old,new at index {joint.index} is the latest configuration",
-            "the configuration of index {node.configuration_index} follows already",
+            "the configuration at index {node.configuration_index} already follows it",
         ),
     ),
 )
 
 LEAVES_OFFICE: Final = Judgement[Node, Placed](
     "leaves_office",
-    "Does {node.name} step down, because it is not a voter any more?",
+    "Does {node.name} step down because it's no longer a voter?",
     "dissertation 4.2.2",
     ("node", "placed"),
     (
@@ -245,7 +245,8 @@ LEAVES_OFFICE: Final = Judgement[Node, Placed](
             "Is that configuration committed?",
             lambda node, placed: placed.index <= node.commit_index,
             "its index {placed.index} ≤ commitIndex {node.commit_index}",
-            "its index {placed.index} > commitIndex {node.commit_index}: until then nobody else may be able to lead",
+            "its index {placed.index} > commitIndex {node.commit_index}: until it's committed, it may be the only "
+            "server that can lead",
         ),
     ),
 )
@@ -277,7 +278,7 @@ TRUSTS_RETURNED_MEMBER: Final = Judgement[Node, AnsweredRound](
         Clause(
             "later_round",
             "diss. 4.1",
-            "Does it answer a round of heartbeats that began after the removal?",
+            "Does it answer a heartbeat round that began after the removal?",
             _follows_removal,
             "round {answered.round} began after {answered.peer_name} was removed",
             "round {answered.round} began before {answered.peer_name} was removed, and it may have lost its log since",

@@ -13,19 +13,19 @@ from raft_core.phrase import Phrase, Text, Texts, Value
 class Objections(Texts):
     """Reasons as sentences."""
 
-    old_term = Text("{server} is in term {term} already.")
+    old_term = Text("{server} is already in term {term}.")
     voted = Text("{server} has voted for {candidate} in term {term}.")
     kept_vote = Text("{server}'s vote still belongs to {candidate}.")
-    older_log = Text("{candidate}'s last entry is term {theirs}, {server}'s is term {own}.")
-    shorter_log = Text("{candidate}'s log ends at index {theirs}, {server}'s at index {own}.")
+    older_log = Text("{candidate}'s last entry is from term {theirs}, but {server}'s is from term {own}.")
+    shorter_log = Text("{candidate}'s log ends at index {theirs}, but {server}'s ends at index {own}.")
     equal_log = Text("The logs are equal, and {server} requires a newer one.")
-    refused_log = Text("By its rule, {server} refuses a log like {candidate}'s.")
+    refused_log = Text("Under its rule, {server} refuses a log like {candidate}'s.")
     behind_commit = Text("The candidate's last entry is older than {server}'s committed entry {index}.")
-    stranger = Text("{candidate} is not in {server}'s configuration.")
+    stranger = Text("{candidate} isn't in {server}'s configuration.")
     has_leader = Text("{server} has heard from a leader recently.")
     leads = Text("{server} is the leader.")
     missing_entry = Text("{server} has no entry {index}.")
-    other_entry = Text("{server} has no entry {index} of term {term}.")
+    other_entry = Text("{server} has no entry {index} from term {term}.")
 
 
 class ShortObjections(Texts):

@@ -72,14 +72,15 @@ KNOWS_COMMIT_INDEX: Final = Judgement[Node, Read](
         Clause(
             "own_term_committed",
             "diss. 6.4",
-            "Has it committed an entry of its own term?",
+            "Has it committed an entry from its own term?",
             _own_term_committed,
-            "the entry at commitIndex {node.commit_index} is of term {node.current_term}",
-            "the entry at commitIndex {node.commit_index} is of an earlier term; entries after it may be committed too",
+            "the entry at commitIndex {node.commit_index} is from term {node.current_term}",
+            "the entry at commitIndex {node.commit_index} is from an earlier term; entries after it may be committed "
+            "too",
             instead=(
                 (
                     lambda node, read, known: not known and node.commit_index == 0,
-                    "it knows of nothing that is committed",
+                    "it doesn't know of any committed entry",
                 ),
             ),
         ),
@@ -88,17 +89,17 @@ KNOWS_COMMIT_INDEX: Final = Judgement[Node, Read](
 
 READ_ROUND: Final = Choice[Node, None, int](
     "read_round",
-    "Which round of heartbeats confirms the read?",
+    "Which heartbeat round confirms the read?",
     "dissertation 6.4",
     ("node", "_"),
     "diss. 6.4",
     lambda node, _: node.role.round + 1 if isinstance(node.role, Leader) else 0,
-    "a new one, number {value}: an answer to an earlier one says nothing about now",
+    "a new one, number {value}: a reply to an earlier round says nothing about the present",
 )
 
 COUNTS_FOR_READ: Final = Judgement[Node, Acknowledgement](
     "counts_for_read",
-    "Does the answer of {acknowledgement.peer_name} confirm the read?",
+    "Does the reply from {acknowledgement.peer_name} confirm the read?",
     "dissertation 6.4",
     ("node", "acknowledgement"),
     (
@@ -115,14 +116,14 @@ COUNTS_FOR_READ: Final = Judgement[Node, Acknowledgement](
 
 CONFIRMS_READ: Final = Judgement[Node, Tally](
     "confirms_read",
-    "Has {node.name} confirmed that it is still the leader?",
+    "Has {node.name} confirmed that it's still the leader?",
     "dissertation 6.4",
     ("node", "tally"),
     (
         Clause(
             "quorum",
             "diss. 6.4",
-            "Did enough of the voters answer?",
+            "Did enough voters answer?",
             lambda node, tally: tally.is_reached,
             "{tally.words}: {tally.who}",
             "{tally.words}: {tally.who}",
@@ -139,7 +140,7 @@ MAY_SERVE_READ: Final = Judgement[Node, FollowerRead](
         Clause(
             "applied",
             "diss. 6.4",
-            "Is the state as new as the read index?",
+            "Has the state machine reached the read index?",
             lambda node, read: node.last_applied >= read.index,
             "lastApplied {node.last_applied} ≥ read index {read.index}",
             "lastApplied {node.last_applied} < read index {read.index}",
@@ -154,28 +155,28 @@ FOLLOWER_READ_INDEX: Final = Choice[Node, Command, int](
     ("node", "command"),
     "diss. 6.4",
     lambda node, command: NEVER,
-    "only the leader knows, and is asked; the own commitIndex {node.commit_index} may be old",
+    "only the leader knows, so it asks the leader; its own commitIndex {node.commit_index} may be stale",
     words=lambda index: "unknown" if index == NEVER else str(index),
 )
 
 LEASE_START: Final = Choice[Node, LeaseTerms, int](
     "lease_start",
-    "From when does the lease of {node.name} run?",
+    "When does {node.name}'s lease start?",
     "dissertation 6.4.1",
     ("node", "terms"),
     "diss. 6.4.1",
     lambda node, terms: terms.started_us,
-    "from when the round was sent: followers restarted their election timers no earlier",
+    "when the round was sent: no follower restarted its election timer before that",
 )
 
 LEASE_END: Final = Choice[Node, LeaseTerms, int](
     "lease_end",
-    "How long does the lease of {node.name} last?",
+    "How long does {node.name}'s lease last?",
     "dissertation 6.4.1",
     ("node", "terms"),
     "diss. 6.4.1",
     lambda node, terms: terms.timeout_us * 10_000 // (10_000 + terms.drift_bound),
-    "{value}: the minimum election timeout {terms.timeout}, less what clocks may drift apart ({terms.bound})",
+    "{value}: the minimum election timeout {terms.timeout}, minus the maximum clock drift ({terms.bound})",
     words=told_duration,
 )
 
@@ -188,10 +189,10 @@ HOLDS_LEASE: Final = Judgement[Node, Lease](
         Clause(
             "not_handed_over",
             "diss. 6.4.1",
-            "Has it started no leadership transfer in this term?",
+            "Is this term free of leadership transfers?",
             lambda node, lease: not isinstance(node.role, Leader) or not node.role.leases_void,
-            "no transfer was begun in term {node.current_term}",
-            "a transfer was begun in term {node.current_term}: the other may be elected without waiting",
+            "no transfer was started in term {node.current_term}",
+            "a transfer was started in term {node.current_term}: the target may be elected without waiting",
         ),
         Clause(
             "unexpired",

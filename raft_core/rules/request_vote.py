@@ -62,12 +62,12 @@ MAY_GRANT_VOTE: Final = Judgement[Node, RequestVote](
             "Is the vote free?",
             lambda node, request: node.voted_for in (NOBODY, request.source),
             "votedFor is empty in term {node.current_term}",
-            "voted for {node.voted_for_name} in term {node.current_term} already",
+            "it already voted for {node.voted_for_name} in term {node.current_term}",
             objection=has_voted,
             instead=(
                 (
                     lambda node, request, free: node.voted_for == request.source,
-                    "it has voted for this very candidate in term {node.current_term}",
+                    "it already voted for this candidate in term {node.current_term}",
                 ),
             ),
         ),

@@ -33,22 +33,22 @@ SNAPSHOT_DUE: Final = Judgement[Node, int](
 
 SNAPSHOT_INDEX: Final = Choice[Node, None, int](
     "snapshot_index",
-    "Up to which index does the snapshot of {node.name} reach?",
+    "How far does {node.name}'s snapshot go?",
     "dissertation 5.1",
     ("node", "_"),
     "7",
     lambda node, _: node.last_applied,
-    "up to {value}: what is applied is committed, and in the state; the log ends at {node.log.last_index}",
+    "up to {value}: applied entries are committed and in the state machine; the log ends at {node.log.last_index}",
 )
 
 SNAPSHOT_CONTENTS: Final = Choice[Node, int, Snapshot](
     "snapshot_contents",
-    "What is in the snapshot of {node.name}?",
+    "What's in {node.name}'s snapshot?",
     "dissertation 5.1",
     ("node", "index"),
     "7",
     contents,
-    "keys, values, the sessions of the clients and the configuration {value.configuration.words}, as of index {index}",
+    "keys, values, client sessions and the configuration {value.configuration.words}, as of index {index}",
 )
 
 NEEDS_SNAPSHOT: Final = Judgement[Node, int](
@@ -79,8 +79,8 @@ ACCEPTS_CHUNK: Final = Judgement[Node, InstallSnapshot](
             "7",
             "Does it belong to the snapshot that is being received?",
             lambda node, request: request.offset == 0 or _is_of_same(node, request),
-            "the snapshot up to {request.last_included_index} of term {request.last_included_term}",
-            "a chunk of another snapshot was stored before; this one is up to {request.last_included_index}",
+            "the snapshot up to {request.last_included_index}, from term {request.last_included_term}",
+            "it stored a chunk of a different snapshot; this one ends at {request.last_included_index}",
             instead=(
                 (
                     lambda node, request, same: not same and node.receiving is None,
@@ -94,7 +94,7 @@ ACCEPTS_CHUNK: Final = Judgement[Node, InstallSnapshot](
             "Does it begin where the last one ended?",
             lambda node, request: request.offset == _stored(node, request),
             "at offset {request.offset}",
-            "it begins at offset {request.offset}; something is missing, or it was stored before",
+            "it begins at offset {request.offset}; something is missing, or it was already stored",
         ),
     ),
 )
@@ -110,13 +110,13 @@ INSTALLS_SNAPSHOT: Final = Judgement[Node, InstallSnapshot](
             "7",
             "Does it contain anything new?",
             lambda node, request: request.last_included_index > node.commit_index,
-            "it reaches to {request.last_included_index}, commitIndex is {node.commit_index}",
-            "it reaches to {request.last_included_index}, and commitIndex is {node.commit_index}: to install it would "
-            "turn the state back",
+            "it goes up to {request.last_included_index}, and commitIndex is {node.commit_index}",
+            "it ends at {request.last_included_index} and commitIndex is {node.commit_index}, so installing it would "
+            "roll back the state",
             instead=(
                 (
                     lambda node, request, new: request.last_included_index == node.commit_index,
-                    "it reaches to {request.last_included_index}, and commitIndex is there already",
+                    "it ends at {request.last_included_index}, and commitIndex is already there",
                 ),
             ),
         ),
@@ -134,8 +134,9 @@ RETAINS_ENTRIES: Final = Judgement[Node, InstallSnapshot](
             "7",
             "Does the log hold the snapshot's last entry?",
             lambda node, request: node.log.term_at(request.last_included_index) == request.last_included_term,
-            "index {request.last_included_index} has term {request.last_included_term} in both: what follows is kept",
-            "index {request.last_included_index} of term {request.last_included_term} is not in it, so the log goes",
+            "index {request.last_included_index} has term {request.last_included_term} in both, so the rest stays",
+            "it lacks index {request.last_included_index} from term {request.last_included_term}, so the log is "
+            "discarded",
         ),
     ),
 )
@@ -147,7 +148,7 @@ TERM_AFTER_SNAPSHOT: Final = Choice[Node, InstallSnapshot, int](
     ("node", "request"),
     "5.1",
     lambda node, request: node.current_term,
-    "still in {value}; the snapshot's last entry is of term {request.last_included_term}",
+    "still in {value}; the snapshot's last entry is from term {request.last_included_term}",
 )
 
 LEAVES_SNAPSHOT_MODE: Final = Judgement[Node, InstallSnapshotReply](

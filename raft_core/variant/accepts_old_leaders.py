@@ -17,7 +17,7 @@ VARIANT: Final = Variant(
     ids=("L-01",),
     title="Accepts AppendEntries from an earlier term",
     story=(
-        "A follower must reject AppendEntries whose term is below its currentTerm. This one accepts it. So an old "
+        "A follower must reject an AppendEntries whose term is below its currentTerm. This one accepts it. So an old "
         "leader, or one of its delayed messages, can delete entries that a newer leader has committed."
     ),
     citation="5.1",

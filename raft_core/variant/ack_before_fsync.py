@@ -18,7 +18,7 @@ VARIANT: Final = Variant(
     title="Acknowledges entries before they are on disk",
     story=(
         "The leader counts the follower's reply, commits the entry and answers the client. Then the follower crashes, "
-        "restarts without the entry, and helps to elect a leader that never had it. Reported for Camunda (issue 4160), "
+        "restarts without the entry, and helps elect a leader that never had it. Reported for Camunda (issue 4160), "
         "YugabyteDB (issue 32875) and NATS (issue 7564)."
     ),
     citation="Figure 2",

@@ -29,8 +29,8 @@ VARIANT: Final = Variant(
     title="Acknowledges entries that the leader did not send",
     story=(
         "The follower replies with the last index of its own log, not the last index of the AppendEntries. The entries "
-        "in between may come from an earlier leader. The leader sets matchIndex too high, and can commit entries that "
-        "the follower does not have."
+        "in between may come from an earlier leader. The leader sets matchIndex too high and can commit entries that "
+        "the follower doesn't have."
     ),
     citation="5.3",
     violates=("commit_backing",),

@@ -26,7 +26,7 @@ def _change(rules: Rules) -> Rules:
         merged_log=choosing(
             rules.merged_log,
             _pick,
-            "it stays up to {value.keep}, and what the log does not hold is appended",
+            "it stays up to {value.keep}, and any entries that aren't in the log are appended",
         ),
     )
 
@@ -37,7 +37,7 @@ VARIANT: Final = Variant(
     title="Appends entries that are already in its snapshot",
     story=(
         "A delayed AppendEntries contains entries that the follower has since replaced with a snapshot. The follower "
-        "does not find them in its log, so it appends them again at the wrong indexes. The model checker SandTable "
+        "doesn't find them in its log, so it appends them again at the wrong indexes. The model checker SandTable "
         "found this in willemt/raft."
     ),
     citation="7",

@@ -26,7 +26,7 @@ VARIANT: Final = Variant(
     title="Applies entries before they are committed",
     story=(
         "The server applies its whole log, instead of stopping at commitIndex. A new leader can overwrite an "
-        "uncommitted entry, but the state machine cannot undo it. Two servers then apply different commands at the "
+        "uncommitted entry, but the state machine can't undo it. Two servers then apply different commands at the "
         "same index."
     ),
     citation="5.3",

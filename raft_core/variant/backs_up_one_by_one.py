@@ -16,7 +16,7 @@ def _pick(node: Node, reply: AppendEntriesReply) -> int:
 
 def _change(rules: Rules) -> Rules:
     return replace(
-        rules, next_index_after_conflict=choosing(rules.next_index_after_conflict, _pick, "from {value}, one before")
+        rules, next_index_after_conflict=choosing(rules.next_index_after_conflict, _pick, "from {value}, one earlier")
     )
 
 
@@ -25,7 +25,7 @@ VARIANT: Final = Variant(
     ids=("B-1",),
     title="Lowers nextIndex by only one after a rejection",
     story=(
-        "This is the basic rule of Figure 2: decrement nextIndex and retry until the logs match. It is safe but slow, "
+        "This is the basic rule of Figure 2: decrement nextIndex and retry until the logs match. It's safe but slow, "
         "because each entry costs a round trip. The optimization at the end of section 5.3 skips a whole term at a "
         "time."
     ),

@@ -17,9 +17,9 @@ VARIANT: Final = Variant(
     ids=("M-01",),
     title="Changes membership before it has committed in its term",
     story=(
-        "A new leader must commit an entry of its own term before it starts a membership change. Otherwise an earlier "
-        "leader's unfinished change can still take effect, and the two configurations have majorities that do not "
-        "overlap. The dissertation lacks this rule; Ongaro announced it on the raft-dev list in July 2015."
+        "A new leader must commit an entry from its own term before it starts a membership change. Otherwise an "
+        "earlier leader's unfinished change can still take effect, and the two configurations have majorities that "
+        "don't overlap. The dissertation lacks this rule; Ongaro announced it on the raft-dev list in July 2015."
     ),
     citation="raft-dev 2015",
     violates=("configuration", "leader_completeness"),

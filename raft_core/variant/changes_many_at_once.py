@@ -15,7 +15,7 @@ def _pick(node: Node, change: Change) -> Configuration:
 
 
 def _change(rules: Rules) -> Rules:
-    return replace(rules, next_configuration=choosing(rules.next_configuration, _pick, "{value.words}, at once"))
+    return replace(rules, next_configuration=choosing(rules.next_configuration, _pick, "{value.words}, in one step"))
 
 
 VARIANT: Final = Variant(

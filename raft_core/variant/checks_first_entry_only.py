@@ -35,7 +35,7 @@ VARIANT: Final = Variant(
     title="Checks only the first new entry for a conflict",
     story=(
         "If the first entry of an AppendEntries matches its log, the follower assumes that the others match too. It "
-        "keeps a conflicting second entry, and appends the leader's later entries after it. If the first entry is "
+        "keeps a conflicting second entry and appends the leader's later entries after it. If the first entry is "
         "already in its snapshot, it appends all of them again."
     ),
     citation="5.3",

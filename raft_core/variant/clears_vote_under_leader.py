@@ -19,7 +19,7 @@ def _change(rules: Rules) -> Rules:
     return replace(
         rules,
         vote_under_leader=choosing(
-            rules.vote_under_leader, _nobody, "it is free again, in the middle of term {node.current_term}"
+            rules.vote_under_leader, _nobody, "it's free again, in the middle of term {node.current_term}"
         ),
     )
 
@@ -29,8 +29,8 @@ VARIANT: Final = Variant(
     ids=("E-14",),
     title="Clears votedFor when it hears from the leader",
     story=(
-        "The election is over, so the vote seems unnecessary. But a delayed RequestVote of the same term can still "
-        "arrive. The follower then votes again, and can elect a second leader in that term. Seen in CCF in 2026 (pull "
+        "The election is over, so the vote seems unnecessary. But a delayed RequestVote from the same term can still "
+        "arrive. The follower then votes again and can elect a second leader in that term. Seen in CCF in 2026 (pull "
         "request 8094)."
     ),
     citation="5.2",

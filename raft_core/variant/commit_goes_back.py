@@ -20,7 +20,7 @@ def _change(rules: Rules) -> Rules:
         follower_commit_index=choosing(
             rules.follower_commit_index,
             _whatever_is_told,
-            "{value}: leaderCommit is {request.leader_commit}; before it was {node.commit_index}",
+            "{value}: leaderCommit is {request.leader_commit}; previously it was {node.commit_index}",
         ),
     )
 

@@ -26,9 +26,9 @@ VARIANT: Final = Variant(
     ids=("C-12",),
     title="Commits an entry as soon as the leader has it",
     story=(
-        "The leader answers the client first, and copies the entry afterwards, as asynchronous replication does. If "
-        "the copies never arrive, the next leader lacks a write that the client was told is stored. A cut destroys the "
-        "messages on its links, but those that a server sent before a crash still arrive."
+        "The leader answers the client first, and copies the entry afterward, as asynchronous replication does. If the "
+        "copies never arrive, the next leader lacks a write that the client was told was stored. Cutting a link "
+        "destroys the messages on it, but messages that a server sent before a crash still arrive."
     ),
     citation="5.3",
     violates=("commit_backing", "leader_completeness"),

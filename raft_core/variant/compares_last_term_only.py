@@ -23,9 +23,9 @@ def _change(rules: Rules) -> Rules:
             Clause(
                 "up_to_date",
                 "5.4.1",
-                "Is the candidate's last term at least as late?",
+                "Is the candidate's last term at least as high?",
                 _has_as_late_a_term,
-                "its last term is {request.last_log_term}, {node.name}'s {node.log.last_term}; lengths do not matter",
+                "its last term is {request.last_log_term}, {node.name}'s is {node.log.last_term}; lengths don't matter",
                 "its last term is {request.last_log_term} < {node.name}'s {node.log.last_term}",
                 objection=log_behind,
             ),

@@ -25,8 +25,9 @@ def _change(rules: Rules) -> Rules:
                 "5.4.1",
                 "Is the candidate's log at least as long?",
                 _is_as_long,
-                "its last index is {request.last_log_index}, {node.name}'s {node.log.last_index}; terms do not matter",
-                "its last index is {request.last_log_index} < {node.name}'s {node.log.last_index}; terms do not matter",
+                "its last index is {request.last_log_index}, {node.name}'s is {node.log.last_index}; terms don't "
+                "matter",
+                "its last index is {request.last_log_index} < {node.name}'s {node.log.last_index}; terms don't matter",
                 objection=shorter_log,
             ),
         ),

@@ -29,7 +29,7 @@ VARIANT: Final = Variant(
     ids=("C-07",),
     title="Counts its own copy of an entry before it is on disk",
     story=(
-        "A leader may write an entry to disk while it replicates it, but must not count itself towards the majority "
+        "A leader may write an entry to disk while it replicates it, but must not count itself toward the majority "
         "until the write is done. Otherwise it commits an entry that is on too few disks, and a crash can lose it. "
         "Seen in d-engine (pull request 447)."
     ),

@@ -15,9 +15,9 @@ def _change(rules: Rules) -> Rules:
 VARIANT: Final = Variant(
     name="counts_old_terms",
     ids=("C-01",),
-    title="Commits entries of earlier terms by counting replicas",
+    title="Commits entries from earlier terms by counting replicas",
     story=(
-        "An entry of an earlier term is not safe just because a majority stores it. A server whose last entry has a "
+        "An entry from an earlier term isn't safe just because a majority stores it. A server whose last entry has a "
         "later term can still be elected and overwrite it, as Figure 8 shows. PySyncObj had this bug (issue 169)."
     ),
     citation="5.4.2",

@@ -15,7 +15,7 @@ def _change(rules: Rules) -> Rules:
 VARIANT: Final = Variant(
     name="counts_old_votes",
     ids=("E-11",),
-    title="Counts votes of an earlier term",
+    title="Counts votes from an earlier term",
     story=(
         "A delayed vote arrives after the candidate has started another election. The candidate counts it, although "
         "the voter can still vote for another server in the new term. Both can then win. The model checker SandTable "

@@ -15,7 +15,7 @@ def _pick(node: Node, limits: "tuple[int, int]") -> "tuple[int, int]":
 
 def _change(rules: Rules) -> Rules:
     return replace(
-        rules, election_timeout=choosing(rules.election_timeout, _pick, "exactly {value} µs, like everybody")
+        rules, election_timeout=choosing(rules.election_timeout, _pick, "exactly {value} µs, like every other server")
     )
 
 
@@ -24,9 +24,9 @@ VARIANT: Final = Variant(
     ids=("V-01",),
     title="Uses a fixed election timeout instead of a random one",
     story=(
-        "All servers time out together and vote for themselves, so the vote is split in term after term. In the "
-        "paper's experiment, an election without randomness took more than ten seconds. With 5 ms of randomness, the "
-        "median was 0.3 s (section 9.3)."
+        "All servers time out together and vote for themselves, so the vote is split term after term. In the paper's "
+        "experiment, an election without randomness took more than ten seconds. With 5 ms of randomness, the median "
+        "was 0.3 s (section 9.3)."
     ),
     citation="5.2",
     violates=("liveness",),

@@ -18,7 +18,7 @@ def _change(rules: Rules) -> Rules:
     return replace(
         rules,
         effective_configuration=choosing(
-            rules.effective_configuration, _pick, "the latest that is committed: {value.words}"
+            rules.effective_configuration, _pick, "the latest committed one: {value.words}"
         ),
     )
 
@@ -30,8 +30,8 @@ VARIANT: Final = Variant(
     story=(
         "A server must use a configuration as soon as it is in its log. This one waits for the commit, so it counts "
         "the old voters for later entries. After a restart, its commitIndex is lost, and it returns to an old "
-        "configuration. etcd waits too, but adds three safeguards: it saves commitIndex, starts no change until the "
-        "last one is applied, and starts no election while a committed change is not applied."
+        "configuration. etcd waits too, but adds three safeguards: it saves commitIndex, doesn't start a change until "
+        "the last one is applied, and doesn't start an election until committed changes are applied."
     ),
     citation="diss. 4.1",
     violates=("commit_backing", "election_safety"),

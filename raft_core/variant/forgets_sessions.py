@@ -18,8 +18,8 @@ VARIANT: Final = Variant(
     title="Executes a retried command twice",
     story=(
         "A command reaches the followers, but the leader fails before it replies, so the client sends it again. The "
-        "state machine must recognize the retry by the client's serial number. This one does not check it, and "
-        "executes the command a second time."
+        "state machine must recognize the retry by the client's serial number. This one doesn't check it and executes "
+        "the command a second time."
     ),
     citation="8",
     violates=("exactly_once",),

@@ -28,7 +28,7 @@ VARIANT: Final = Variant(
     ids=("E-07",),
     title="Forgets its term in a crash",
     story=(
-        "currentTerm is not saved to disk, so the server restarts in term 0 with no vote. It can then vote again in "
+        "currentTerm isn't saved to disk, so the server restarts in term 0 with no vote. It can then vote again in "
         "terms in which it has already voted. PySyncObj up to 0.3.15 saved its log, but not its term."
     ),
     citation="Figure 2",

@@ -30,7 +30,7 @@ VARIANT: Final = Variant(
     ids=("E-06",),
     title="Forgets its vote in a crash",
     story=(
-        "votedFor is not saved to disk. A server votes, crashes, restarts in the same term, and votes for another "
+        "votedFor isn't saved to disk. A server votes, crashes, restarts in the same term, and votes for another "
         "candidate. Both candidates can win. PySyncObj up to 0.3.15 kept votedFor only in memory."
     ),
     citation="Figure 2",

@@ -41,7 +41,7 @@ VARIANT: Final = Variant(
     ids=("V-13",),
     title="Does not release a waiting read when the quorum shrinks",
     story=(
-        "A read waits for the reply of a voter that is down. Once that voter is removed, the leader alone is a "
+        "A read waits for a reply from a voter that is down. Once that voter is removed, the leader alone is a "
         "majority. But it checks its waiting reads only when a reply arrives, and none ever does."
     ),
     citation="diss. 6.4",

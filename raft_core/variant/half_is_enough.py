@@ -16,7 +16,7 @@ def _half(node: Node, voters: tuple[ServerId, ...]) -> int:
 
 def _change(rules: Rules) -> Rules:
     return replace(
-        rules, quorum=choosing(rules.quorum, _half, "{value}: at least half; two such groups may share no server")
+        rules, quorum=choosing(rules.quorum, _half, "{value}: at least half; two such groups might not share a server")
     )
 
 

@@ -26,7 +26,7 @@ def _change(rules: Rules) -> Rules:
         "Does it notice the newer term?",
         _reads_term,
         "{message.term} > {node.current_term}",
-        "{node.name} leads, and ignores term {message.term} in a reply",
+        "{node.name} leads and ignores term {message.term} in a reply",
     )
     return replace(
         rules,
@@ -41,7 +41,7 @@ VARIANT: Final = Variant(
     title="Ignores a higher term in a reply while it is the leader",
     story=(
         "A server that returns with a higher term rejects the leader's entries, and the leader never learns why. With "
-        "PreVote or leader stickiness, that server cannot force an election either, so it never rejoins. One more "
+        "PreVote or leader stickiness, that server can't force an election either, so it never rejoins. One more "
         "failure can then stop all writes."
     ),
     citation="5.1",

@@ -18,7 +18,7 @@ VARIANT: Final = Variant(
     title="Installs a snapshot that is older than its state",
     story=(
         "A delayed or duplicated InstallSnapshot arrives after the follower has committed later entries. Installing it "
-        "moves commitIndex and the state machine backwards. Seen in NuRaft (pull request 407); etcd tests for this "
+        "moves commitIndex and the state machine backward. Seen in NuRaft (pull request 407); etcd tests for this "
         "(TestRestoreIgnoreSnapshot)."
     ),
     citation="7",

@@ -33,7 +33,7 @@ VARIANT: Final = Variant(
     title="Never deletes conflicting entries",
     story=(
         "If an entry conflicts with a new one, a follower must delete it and all that follow it, as in logs (e) and "
-        "(f) of Figure 7. This follower keeps them, and appends the leader's later entries after them. It then applies "
+        "(f) of Figure 7. This follower keeps them and appends the leader's later entries after them. It then applies "
         "different commands than the leader."
     ),
     citation="5.3",

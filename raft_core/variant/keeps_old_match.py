@@ -18,7 +18,7 @@ def _change(rules: Rules) -> Rules:
     return replace(
         rules,
         match_index_in_office=choosing(
-            rules.match_index_in_office, _pick, "matchIndex begins at {value}, as it was when it led last"
+            rules.match_index_in_office, _pick, "matchIndex starts at {value}, left over from its last time as leader"
         ),
     )
 
@@ -29,7 +29,7 @@ VARIANT: Final = Variant(
     title="Keeps its old matchIndex when it becomes leader again",
     story=(
         "A leader must reset matchIndex to 0 after each election, because other leaders may have overwritten the "
-        "followers' logs. With the old values, it commits entries that the followers do not have."
+        "followers' logs. With the old values, it commits entries that the followers don't have."
     ),
     citation="5.3",
     violates=("commit_backing", "leader_completeness"),

@@ -29,7 +29,7 @@ VARIANT: Final = Variant(
     title="Keeps using a configuration whose entry was deleted",
     story=(
         "A server uses the latest configuration in its log, committed or not. If a new leader overwrites that entry, "
-        "the server must return to the previous configuration. This one does not, so it counts majorities among the "
+        "the server must return to the previous configuration. This one doesn't, so it counts majorities among the "
         "wrong voters."
     ),
     citation="diss. 4.1",

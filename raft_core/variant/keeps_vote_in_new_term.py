@@ -41,7 +41,7 @@ VARIANT: Final = Variant(
     title="Does not clear votedFor in a new term",
     story=(
         "A server that has voted once refuses every other candidate, in all later terms. This is safe. But when the "
-        "server that it voted for is down, the cluster may never elect a leader again."
+        "server it voted for is down, the cluster may never elect a leader again."
     ),
     citation="5.2",
     violates=("liveness",),

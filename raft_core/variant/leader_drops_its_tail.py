@@ -19,7 +19,7 @@ def _change(rules: Rules) -> Rules:
         log_in_office=choosing(
             rules.log_in_office,
             _what_is_committed,
-            "up to its commitIndex {value}; the rest up to {node.log.last_index} goes",
+            "up to its commitIndex {value}; the rest, up to {node.log.last_index}, is deleted",
         ),
     )
 

@@ -22,8 +22,8 @@ def _change(rules: Rules) -> Rules:
         "diss. 9.6",
         "Has it gone without heartbeats?",
         _hears_no_other_leader,
-        "{node.name} is {node.role_words}, and has received no heartbeat recently",
-        "it heard its leader {approach.silence} ago, and the minimum election timeout is {approach.timeout}",
+        "{node.name} is {node.role_words} and has received no heartbeat recently",
+        "it heard from its leader {approach.silence} ago, and the minimum election timeout is {approach.timeout}",
         objection=lambda node, approach: because(Objections.has_leader, server=node.name),
     )
     return replace(rules, may_grant_pre_vote=with_clause(rules.may_grant_pre_vote, clause))
@@ -34,7 +34,7 @@ VARIANT: Final = Variant(
     ids=("V-11",),
     title="Grants a pre-vote while it is the leader",
     story=(
-        "A leader receives no heartbeats, so a check for recent ones does not make it refuse. Among three servers, "
+        "A leader receives no heartbeats, so a check for recent ones doesn't make it refuse. In a cluster of three, "
         "its pre-vote is all that a returning follower needs to depose it. Writes then wait for a needless election."
     ),
     citation="diss. 9.6",

@@ -22,7 +22,7 @@ def _change(rules: Rules) -> Rules:
 VARIANT: Final = Variant(
     name="learners_count",
     ids=("E-19",),
-    title="Counts learners towards a majority",
+    title="Counts learners toward a majority",
     story=(
         "A learner receives entries but has no vote. If it counts, the leader can commit an entry that no majority of "
         "the voters has, and the next leader may lack that entry. hashicorp/raft tests for this "

@@ -15,7 +15,7 @@ def _pick(node: Node, terms: LeaseTerms) -> int:
 
 
 def _change(rules: Rules) -> Rules:
-    return replace(rules, lease_start=choosing(rules.lease_start, _pick, "from when the answers came"))
+    return replace(rules, lease_start=choosing(rules.lease_start, _pick, "when the replies arrived"))
 
 
 VARIANT: Final = Variant(

@@ -17,9 +17,9 @@ VARIANT: Final = Variant(
     ids=("R-08",),
     title="Keeps its lease during a leadership transfer",
     story=(
-        "The target of a transfer starts an election at once, without waiting for an election timeout. It can commit a "
-        "write while the old leader still answers reads under its lease. TiKV (issue 1593) and openraft (pull request "
-        "1749) returned stale values this way."
+        "The target of a transfer starts an election immediately, without waiting for an election timeout. It can "
+        "commit a write while the old leader still answers reads under its lease. TiKV (issue 1593) and openraft "
+        "(pull request 1749) returned stale values this way."
     ),
     citation="diss. 6.4.1",
     violates=("linearizability", "lease_exclusion"),

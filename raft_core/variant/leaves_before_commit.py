@@ -25,7 +25,7 @@ def _change(rules: Rules) -> Rules:
                 "Does its latest configuration give it a vote?",
                 _is_voter,
                 "its configuration is {node.configuration.words}",
-                "its configuration is {node.configuration.words}, and {node.name} does not vote in it",
+                "its configuration is {node.configuration.words}, and {node.name} doesn't vote in it",
             ),
         ),
     )
@@ -36,9 +36,9 @@ VARIANT: Final = Variant(
     ids=("M-07",),
     title="Steps down before its own removal is committed",
     story=(
-        "The leader of two servers removes itself, and steps down while only it has that entry. It starts no more "
-        "elections. The other server needs its vote, but is refused because its log is shorter. So nobody can be "
-        "elected (Figure 4.6 of the dissertation)."
+        "In a cluster of two, the leader removes itself and steps down before the other server has that entry. It "
+        "never starts another election. The other server needs the old leader's vote, but is refused because its own "
+        "log is shorter. So nobody can be elected (Figure 4.6 of the dissertation)."
     ),
     citation="diss. 4.2.2",
     violates=("liveness",),

@@ -22,10 +22,10 @@ def _change(rules: Rules) -> Rules:
             Clause(
                 "once",
                 "6",
-                "Is it not committed yet?",
+                "Is it still uncommitted?",
                 _is_not_over,
-                "the configuration of index {node.configuration_index} is not committed",
-                "the configuration of index {node.configuration_index} is committed",
+                "the configuration at index {node.configuration_index} isn't committed",
+                "the configuration at index {node.configuration_index} is committed",
             ),
         ),
     )
@@ -37,7 +37,7 @@ VARIANT: Final = Variant(
     title="Appends C_new more than once",
     story=(
         "At most one configuration entry may be uncommitted. This leader appends another C_new whenever commitIndex "
-        "advances while C_new is not yet committed. etcd tests for this (confchange_v2_add_double_auto)."
+        "advances while C_new isn't yet committed. etcd tests for this (confchange_v2_add_double_auto)."
     ),
     citation="6",
     violates=("configuration",),

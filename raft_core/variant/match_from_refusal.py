@@ -20,7 +20,7 @@ def _change(rules: Rules) -> Rules:
     return replace(
         rules,
         counts_as_match=without(rules.counts_as_match, "success"),
-        match_index=choosing(rules.match_index, _as_spoken_of, "{value}: the last index that the answer speaks of"),
+        match_index=choosing(rules.match_index, _as_spoken_of, "{value}: the last index that the reply mentions"),
     )
 
 

@@ -24,7 +24,7 @@ def _change(rules: Rules) -> Rules:
                 "Does the follower need more than the last entry of the snapshot?",
                 _is_far_behind,
                 "prevLogIndex would be {prev}, and the log begins after {node.log.base_index}",
-                "it is thought to have the log up to index {prev}, and the snapshot ends at {node.log.base_index}",
+                "the leader thinks it has the log up to index {prev}, and the snapshot ends at {node.log.base_index}",
             ),
         ),
     )
@@ -37,7 +37,7 @@ VARIANT: Final = Variant(
     story=(
         "The next entry that the follower needs is the last one in the leader's snapshot. Because of an off-by-one "
         "error, the leader sends empty AppendEntries instead of InstallSnapshot, so the follower never catches up. "
-        "Only a new leader, which does not know the follower's log yet, may go further back and send the snapshot. "
+        "Only a new leader, which doesn't know the follower's log yet, may go further back and send the snapshot. "
         "RedisLabs/raft had this bug (pull request 47)."
     ),
     citation="7",

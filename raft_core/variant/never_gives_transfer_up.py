@@ -19,9 +19,7 @@ def _change(rules: Rules) -> Rules:
         rules,
         gives_transfer_up=with_clause(
             rules.gives_transfer_up,
-            Clause(
-                "waited_long", "diss. 3.10", "Is it time?", _never, "it is", "it has taken {waiting.since}, and goes on"
-            ),
+            Clause("waited_long", "diss. 3.10", "Is it time?", _never, "it is", "still waiting after {waiting.since}"),
         ),
     )
 

@@ -37,8 +37,8 @@ VARIANT: Final = Variant(
     title="Does not resume AppendEntries after sending a snapshot",
     story=(
         "The follower installs the snapshot, but the leader has newer entries. The leader sends the same snapshot "
-        "again instead of those entries, so the follower never catches up. etcd's library could get stuck in a similar "
-        "way; pull request 110 of etcd-io/raft added a setting against it."
+        "again instead of those entries, so the follower never catches up. etcd's library could get stuck in a "
+        "similar way; pull request 110 of etcd-io/raft added a setting to prevent it."
     ),
     citation="7",
     violates=("liveness",),

@@ -17,7 +17,7 @@ def _pick(node: Node, peer: ServerId) -> int:
 
 def _change(rules: Rules) -> Rules:
     return replace(
-        rules, heartbeat_after=choosing(rules.heartbeat_after, _pick, "after {value}, what is known to match")
+        rules, heartbeat_after=choosing(rules.heartbeat_after, _pick, "{value}, the last entry known to match")
     )
 
 

@@ -26,7 +26,7 @@ def _change(rules: Rules) -> Rules:
                 "Is it a follower anyway?",
                 _is_follower,
                 "{node.name} is {node.role_words}",
-                "{node.name} is {node.role_words} and stays so, in term {message.term}",
+                "{node.name} is {node.role_words} and keeps that role in term {message.term}",
             ),
         ),
     )

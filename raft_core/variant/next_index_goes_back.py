@@ -18,7 +18,7 @@ def _change(rules: Rules) -> Rules:
     return replace(
         rules,
         next_index_after_success=choosing(
-            rules.next_index_after_success, _after_the_answer, "from {value}: right after what this answer vouches for"
+            rules.next_index_after_success, _after_the_answer, "entry {value}: the next one after this reply"
         ),
     )
 

@@ -19,7 +19,7 @@ VARIANT: Final = Variant(
     story=(
         "Adding one server at a time is safe, because the old and the new majorities overlap. With two changes in "
         "progress, some servers may use three voters and others five. A majority of the three and a majority of the "
-        "five need not overlap, so each can elect a leader."
+        "five might not overlap, so each can elect a leader."
     ),
     citation="diss. 4.1",
     violates=("configuration", "election_safety"),

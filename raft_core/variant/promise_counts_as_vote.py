@@ -17,7 +17,7 @@ VARIANT: Final = Variant(
     ids=("E-13",),
     title="Counts a pre-vote as a real vote",
     story=(
-        "A pre-vote does not set votedFor, so the server that granted it can still vote for another candidate. A "
+        "A pre-vote doesn't set votedFor, so the server that granted it can still vote for another candidate. A "
         "candidate that counts delayed pre-votes can win without a majority of real votes. etcd tests for this "
         "(TestCandidateDeliversPreCandidateSelfVoteAfterBecomingCandidate)."
     ),

@@ -17,7 +17,7 @@ VARIANT: Final = Variant(
     ids=("R-02",),
     title="Answers reads before it has committed in its term",
     story=(
-        "A new leader has all committed entries, but its commitIndex may be behind until it commits an entry of its "
+        "A new leader has all committed entries, but its commitIndex may be behind until it commits an entry from its "
         "own term. A read before that can miss a committed write. etcd (issue 7331) and TiKV (pull requests 6340, "
         "9239) had this bug."
     ),

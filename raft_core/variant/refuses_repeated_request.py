@@ -24,10 +24,10 @@ def _change(rules: Rules) -> Rules:
             Clause(
                 "one_vote",
                 "5.2",
-                "Has it not voted yet?",
+                "Is its vote still unused?",
                 _has_not_voted,
                 "votedFor is empty in term {node.current_term}",
-                "voted for {node.voted_for_name} in term {node.current_term} already, no matter who asks",
+                "it already voted for {node.voted_for_name} in term {node.current_term}, no matter who asks",
                 objection=has_voted,
             ),
         ),

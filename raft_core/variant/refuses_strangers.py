@@ -35,7 +35,7 @@ def _change(rules: Rules) -> Rules:
                 "Is the term current, and the candidate a member?",
                 _is_known,
                 "{request.term} ≥ {node.current_term}, and the configuration is {node.configuration.words}",
-                "the candidate is not one of {node.configuration.words}",
+                "the candidate isn't one of {node.configuration.words}",
                 objection=_objection,
                 instead=(
                     (
@@ -44,7 +44,7 @@ def _change(rules: Rules) -> Rules:
                     ),
                     (
                         lambda node, request, known: not node.configuration.members,
-                        "it does not know yet who the members are",
+                        "it doesn't know who the members are yet",
                     ),
                 ),
             ),
@@ -57,9 +57,9 @@ VARIANT: Final = Variant(
     ids=("M-10",),
     title="Refuses candidates that are not in its configuration",
     story=(
-        "A newly added server may be the only one that can win, and it needs votes from servers that have not yet "
-        "heard of it. If they refuse, nobody is elected. hashicorp/raft refuses anyway, so that a removed server "
-        "cannot disrupt the cluster (pull request 526)."
+        "A newly added server may be the only one that can win, and it needs votes from servers that haven't yet heard "
+        "of it. If they refuse, nobody is elected. hashicorp/raft refuses anyway, so that a removed server can't "
+        "disrupt the cluster (pull request 526)."
     ),
     citation="diss. 4.1",
     violates=("liveness",),

@@ -23,7 +23,7 @@ def _change(rules: Rules) -> Rules:
 VARIANT: Final = Variant(
     name="removed_leader_counts_itself",
     ids=("M-06",),
-    title="Counts itself towards a majority after removing itself",
+    title="Counts itself toward a majority after removing itself",
     story=(
         "A leader that removes itself keeps leading until C_new is committed, but is no longer a voter. If it counts "
         "itself, it commits entries that no majority of C_new has. etcd tests for this (confchange_v1_remove_leader)."

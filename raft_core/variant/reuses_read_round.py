@@ -15,7 +15,7 @@ def _pick(node: Node, _: None) -> int:
 
 
 def _change(rules: Rules) -> Rules:
-    return replace(rules, read_round=choosing(rules.read_round, _pick, "number {value}, which is under way already"))
+    return replace(rules, read_round=choosing(rules.read_round, _pick, "number {value}, which is already in progress"))
 
 
 VARIANT: Final = Variant(

@@ -21,7 +21,7 @@ def _change(rules: Rules) -> Rules:
     return replace(
         rules,
         forgets_sessions=choosing(
-            rules.forgets_sessions, _pick, "{value}: those whose last command is too many entries back"
+            rules.forgets_sessions, _pick, "{value}: those whose last command was too many entries ago"
         ),
     )
 
@@ -32,7 +32,7 @@ VARIANT: Final = Variant(
     title="Accepts a retry from an expired client session",
     story=(
         "Here, sessions expire after three entries. A server must then reject the client's retry, because it can no "
-        "longer tell whether it has executed the command. This one starts a new session, and executes the command "
+        "longer tell whether it has executed the command. This one starts a new session and executes the command "
         "twice."
     ),
     citation="diss. 6.3",

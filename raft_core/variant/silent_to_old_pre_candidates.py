@@ -19,7 +19,7 @@ def _change(rules: Rules) -> Rules:
         rules,
         answers_pre_vote=with_clause(
             rules.answers_pre_vote,
-            Clause("always", "5.1", "Is it of a newer term?", _never, "it is", "{node.name} stays silent"),
+            Clause("always", "5.1", "Is it for a newer term?", _never, "it is", "{node.name} stays silent"),
         ),
     )
 

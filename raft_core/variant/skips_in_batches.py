@@ -17,7 +17,7 @@ def _change(rules: Rules) -> Rules:
     return replace(
         rules,
         applies_next=choosing(
-            rules.applies_next, _the_newest, "with {value} at once; lastApplied was {node.last_applied}"
+            rules.applies_next, _the_newest, "it skips to entry {value}; lastApplied was {node.last_applied}"
         ),
     )
 

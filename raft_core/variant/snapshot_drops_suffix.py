@@ -19,7 +19,7 @@ def _change(rules: Rules) -> Rules:
         rules,
         retains_entries=with_clause(
             rules.retains_entries,
-            Clause("same_entry", "7", "Is there anything to keep?", _never, "there is", "the whole log goes"),
+            Clause("same_entry", "7", "Is there anything to keep?", _never, "there is", "the whole log is discarded"),
         ),
     )
 

@@ -20,7 +20,7 @@ def _change(rules: Rules) -> Rules:
         snapshot_contents=choosing(
             rules.snapshot_contents,
             _pick,
-            "keys, values and sessions as of index {index}, and the configuration of the snapshot before",
+            "keys, values and sessions as of index {index}, and the previous snapshot's configuration",
         ),
     )
 

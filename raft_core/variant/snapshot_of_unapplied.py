@@ -17,7 +17,7 @@ def _change(rules: Rules) -> Rules:
     return replace(
         rules,
         snapshot_index=choosing(
-            rules.snapshot_index, _pick, "up to {value}, the end of the log; committed is {node.commit_index}"
+            rules.snapshot_index, _pick, "up to {value}, the end of the log; commitIndex is {node.commit_index}"
         ),
     )
 

@@ -20,7 +20,7 @@ def _change(rules: Rules) -> Rules:
     return replace(
         rules,
         snapshot_contents=choosing(
-            rules.snapshot_contents, _pick, "keys, values and the configuration, as of index {index}, and no sessions"
+            rules.snapshot_contents, _pick, "keys, values and the configuration, as of index {index}, but no sessions"
         ),
     )
 

@@ -22,10 +22,10 @@ def _change(rules: Rules) -> Rules:
             Clause(
                 "own_term",
                 "5.4.2",
-                "Is the first uncommitted entry of the leader's own term?",
+                "Is the first uncommitted entry from the leader's own term?",
                 _next_is_of_own_term,
-                "everything after commitIndex {node.commit_index} is of term {node.current_term}",
-                "the entry after commitIndex {node.commit_index} is of a term before {node.current_term}",
+                "everything after commitIndex {node.commit_index} is from term {node.current_term}",
+                "the entry after commitIndex {node.commit_index} is from a term before {node.current_term}",
             ),
         ),
     )
@@ -34,11 +34,11 @@ def _change(rules: Rules) -> Rules:
 VARIANT: Final = Variant(
     name="stuck_on_old_terms",
     ids=("C-02",),
-    title="Never commits past an entry of an earlier term",
+    title="Never commits past an entry from an earlier term",
     story=(
-        "When a leader commits an entry of its own term, all earlier entries are committed with it. This leader stops "
-        "at the first uncommitted entry of an earlier term, so it never commits anything again. Found in raftos (pull "
-        "request 30)."
+        "When a leader commits an entry from its own term, all earlier entries are committed with it. This leader "
+        "stops at the first uncommitted entry from an earlier term, so it never commits anything again. Found in "
+        "raftos (pull request 30)."
     ),
     citation="5.4.2",
     violates=("liveness",),

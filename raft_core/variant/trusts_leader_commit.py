@@ -20,7 +20,7 @@ def _change(rules: Rules) -> Rules:
         follower_commit_index=choosing(
             rules.follower_commit_index,
             _as_told,
-            "{value}: leaderCommit is {request.leader_commit}, wherever the logs part",
+            "{value}: leaderCommit is {request.leader_commit}, regardless of where the logs diverge",
         ),
     )
 
@@ -31,7 +31,7 @@ VARIANT: Final = Variant(
     title="Sets commitIndex to leaderCommit without checking its log",
     story=(
         "A follower must set commitIndex to min(leaderCommit, index of last new entry). This one just copies "
-        "leaderCommit. If it is behind, it commits entries that it has not received, or old entries that conflict with "
+        "leaderCommit. If it is behind, it commits entries that it hasn't received, or old entries that conflict with "
         "the leader's."
     ),
     citation="5.3",

@@ -23,7 +23,7 @@ def _change(rules: Rules) -> Rules:
             Clause(
                 "up_to_date",
                 "5.4.1",
-                "Is the candidate's last term at least as late, and its log at least as long?",
+                "Is the candidate's last term at least as high, and its log at least as long?",
                 _is_as_late_and_as_long,
                 "its last entry is (term {request.last_log_term}, index {request.last_log_index}), and neither number "
                 "is below {node.name}'s (term {node.log.last_term}, index {node.log.last_index})",
@@ -41,8 +41,8 @@ VARIANT: Final = Variant(
     title="Refuses a shorter log even if its last term is higher",
     story=(
         "Length matters only when the last terms are equal. This voter always requires a log at least as long as its "
-        "own. A server with a long log of an old term and one with a short log of a newer term then refuse each other "
-        "in every election. hashicorp/raft had this bug (issue 94)."
+        "own. A server with a long log from an old term and one with a short log from a newer term then refuse each "
+        "other in every election. hashicorp/raft had this bug (issue 94)."
     ),
     citation="5.4.1",
     violates=("liveness",),

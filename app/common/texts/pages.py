@@ -21,17 +21,17 @@ class Pages(Texts):
         "Choose a lecture to present scenarios live, or homework for a lesson that students do on their own."
     )
     practice_quiz_or_project = Text(
-        "Choose a practice set to let them train, a quiz to test them once, or a project to have them write Raft."
+        "Choose a practice set for drills, a quiz to test them once, or a project to have them write Raft."
     )
     teach = Text("Teach")
     write_your_raft = Text("Write your own Raft")
     own_raft_short = Text("Your Raft")
     own_raft_in_short = Text(
-        "Your code plays the servers, and the tests attack it with crashes and lost messages, stage by stage."
+        "Your code runs the servers, and the tests attack it with crashes and lost messages, stage by stage."
     )
     project_in_short = Text("The core path ends here. Build what you have learned.")
     several_evenings = Text("Several evenings")
-    class_without_course = Text("A lecture needs no course.")
+    class_without_course = Text("A lecture doesn't need a course.")
     create_course = Text("Create a course")
     skip_to_students = Text("Skip to the students")
     needs_javascript = Text("The lab needs JavaScript to show a running cluster.")
@@ -39,15 +39,15 @@ class Pages(Texts):
     lessons = Text("Lessons")
     practice = Text("Practice")
     practice_in_short = Text(
-        "Find out whether you can do it yourself. Every problem is new, the simulator proves its answer, "
-        "and you can watch what a mistake would have caused."
+        "Find out whether you can do it yourself. Every problem is new, the simulator verifies its answer, and you can "
+        "watch what a mistake would have caused."
     )
-    seen_is_not_mastered = Text("The lessons show you how Raft works. These are the things that you can learn to do.")
+    seen_is_not_mastered = Text("The lessons show you how Raft works. These are the skills you can practice.")
     mastery_rule = Text(
-        "You master a level with 4 correct answers among your last 5, or with more where guessing is easy. "
-        "You master an outcome with all its levels. Your progress stays in this browser."
+        "You master a level by getting 4 of your last 5 answers right, or more if guessing is easy. You master an "
+        "outcome by mastering all its levels. Your progress stays in this browser."
     )
-    start_practising = Text("Start practising")
+    start_practising = Text("Start practicing")
     solve_a_problem = Text("Solve a problem")
     level = Text("Level {number}")
     levels = Text("Levels")
@@ -55,7 +55,7 @@ class Pages(Texts):
     back_to_assignment = Text("Overview")
     challenge_of = Text("Problem: {title}")
     no_challenge = Text("This scenario has no problem to solve.")
-    challenge_is_ungraded = Text("This problem is optional and carries no points. Close this tab to go back.")
+    challenge_is_ungraded = Text("This problem is optional and isn't worth any points. Close this tab to go back.")
     replay_scenario = Text("Replay the scenario")
     next_scenario = Text("Next scenario")
     next_lesson = Text("Next lesson")
@@ -64,7 +64,7 @@ class Pages(Texts):
     another_way_on = Text("Or find the rules yourself")
     recap_of = Text("Recap: {title}")
     all_steps = Text("Read all steps")
-    choose_instead = Text("This address names a lesson or a scenario that does not exist. Choose one of these:")
+    choose_instead = Text("This link points to a lesson or scenario that doesn't exist. Choose one of these:")
     read_chapter = Text("Read the chapter")
     recap_and_missed = Text("Recap and missed questions")
     your_results = Text("Your results")
@@ -74,23 +74,24 @@ class Pages(Texts):
     sandbox = Text("Sandbox")
     change_theme = Text("Change theme")
     class_in_short = Text(
-        "Everyone sees what you do, predicts what comes next, and can explore alone. You see where everyone is."
+        "Everyone sees what you do, predicts what comes next, and can explore on their own. You see where everyone is."
     )
     join_a_class = Text("Join a lecture")
-    class_code = Text("Code of the lecture")
+    class_code = Text("Lecture code")
     join = Text("Join")
     instructor_has_code = Text("Your instructor has the code.")
     open_a_class = Text("Start a lecture")
     lesson = Text("Lesson")
     first_scenario = Text("First scenario")
-    class_name = Text("Name of the lecture")
+    class_name = Text("Lecture name")
     class_name_example = Text("Elections, Tuesday")
     everybody_sees_it = Text("Everyone in the lecture sees it.")
     your_name = Text("Your name")
-    students_follow_you = Text("Students follow you by this name.")
+    students_follow_you = Text("Students see this name when they follow you.")
     instructor_key = Text("Instructor key")
     key_was_printed = Text(
-        "The server printed the key at its first start. To get a new one, run “orbital-raft new-key” on the server."
+        "The server printed the key the first time it started. To get a new one, run “orbital-raft new-key” on the "
+        "server."
     )
     open_the_class = Text("Start the lecture")
     try_instead = Text("Try {legal}.")
@@ -104,7 +105,7 @@ class Pages(Texts):
     begin = Text("Begin “{title}”")
     minutes = Text("{minutes} min")
     cannot_be_opened = Text("Cannot be opened")
-    no_lessons = Text("There are no lessons here. The sandbox works without one.")
+    no_lessons = Text("There are no lessons here. The sandbox works without them.")
     sandbox_in_short = Text("Your own cluster, with nothing scripted.")
     five_servers = Text("Five servers and a network")
     as_long_as_you_like = Text("As long as you like")
@@ -115,7 +116,7 @@ class Pages(Texts):
     forget_progress = Text("Forget my progress")
     words_and_sources = Text("Words and sources")
     technical_reference = Text("Reference for programmers")
-    no_account = Text("The class sees it. No account and no password are needed.")
+    no_account = Text("The class sees it. You don't need an account or a password.")
     lab = Text("Lab")
     language = Text("Language")
     needs_newer_browser = Text("This page needs a newer browser: Chrome 123, Firefox 120, Safari 17.5 or later.")
@@ -134,11 +135,11 @@ class Pages(Texts):
     log_begins = Text("How the log begins")
     how_to_read_log = Text("How should the lines of this log be read?")
     how_pattern_reads = Text(
-        "The suggestion reads these lines as follows. The node must be the server that printed them."
+        "The suggested pattern reads the lines like this. The node must be the server that printed them."
     )
     how_to_write_patterns = Text(
-        "Write one regular expression per line. Each adds what its named groups find: node, term, role, vote,"
-        " commit and more."
+        "Write one regular expression per line. Each one extracts its named groups: node, term, role, vote, commit and "
+        "more."
     )
     read_the_log = Text("Read the log")
     log_summary = Text("Summary")
@@ -147,18 +148,18 @@ class Pages(Texts):
     saved_work = Text("Saved work")
     saved_points = Text("{points} of {possible} points")
     saved_attempts = Text("The file also has your answers to {count:problem|problems}.")
-    saved_work_use = Text("Hand in this file as it is. To watch or continue the work, drop the file on the lab.")
-    saved_work_is_replayed = Text("A grader replays the runs in this file, and does not read the points above.")
+    saved_work_use = Text("Hand in this file as is. To watch or continue the work, drop the file on the lab.")
+    saved_work_is_replayed = Text("A grader replays the runs in this file and ignores the points above.")
     log_is_quoted = Text(
-        "Each explanation rests on its own line. The order across servers is only as exact as their times."
+        "Each explanation uses only its own line. The order across servers is only as accurate as their timestamps."
     )
     log_has_runs = Text("This log has {count:run|runs}. Each was checked separately.")
     words = Text("Words")
-    words_in_short = Text("Terms that the lessons use, each explained in one line.")
+    words_in_short = Text("Terms used in the lessons, each explained in one line.")
     handbook = Text("Handbook")
     sources = Text("Sources")
     sources_in_short = Text("The lessons cite their sources, so that you can look things up.")
-    paper_section = Text("A section or a figure of the Raft paper:")
+    paper_section = Text("A section or figure in the Raft paper:")
     dissertation = Text("dissertation")
     dissertation_section = Text("A section of the book about Raft:")
     class_list = Text("Roster")
@@ -168,9 +169,9 @@ class Pages(Texts):
     all_of_lesson = Text("All of “{title}”")
     due = Text("Due")
     lti_title = Text("The lab inside your learning platform")
-    lti_in_short = Text("Enter these addresses where Canvas, Moodle or another platform asks for them (LTI 1.3).")
-    lti_not_safe = Text("This page was not opened over HTTPS.")
-    lti_not_safe_says = Text("Platforms need addresses that begin with https://.")
+    lti_in_short = Text("Enter these URLs where Canvas, Moodle or another platform asks for them (LTI 1.3).")
+    lti_not_safe = Text("This page wasn't opened over HTTPS.")
+    lti_not_safe_says = Text("Platforms need URLs that begin with https://.")
     lti_target = Text("Tool URL, target link URI")
     lti_login = Text("Initiate login URL, OpenID Connect initiation URL")
     lti_redirect = Text("Redirection URI")
@@ -179,38 +180,38 @@ class Pages(Texts):
     lti_canvas = Text("For Canvas, all of them in one file")
     lti_then = Text("Then tell the lab about the platform")
     lti_then_says = Text(
-        "The platform now shows a client ID and a deployment ID. On the machine of the lab, run one of these:"
+        "The platform now shows a client ID and a deployment ID. On the lab's server, run one of these:"
     )
     choose_title = Text("Add the lab to your course")
     project = Text("Project")
     own_raft = Text("A Raft of their own")
-    link_kind = Text("Type of assignment")
-    link_homework = Text("Homework: a lesson, in their own time")
+    link_kind = Text("Assignment type")
+    link_homework = Text("Homework: a lesson, on their own time")
     link_lecture = Text("Lecture: you present, and the class votes")
     link_practice = Text("Practice set: problems until they are mastered")
     link_quiz = Text("Quiz: one attempt at each problem")
     link_lab_answers = Text("Students can get answers to these types from the lab's log editor: {types}")
-    link_problems = Text("Types of problem")
-    link_no_problems = Text("Select at least one type of problem.")
+    link_problems = Text("Problem types")
+    link_no_problems = Text("Select at least one problem type.")
     link_level = Text("Level, from 1 to 3")
     link_count = Text("Problems of each type")
     link_late = Text("Late penalty, % per day")
     link_due_in_short = Text(
-        "In your time zone. A due date in Canvas replaces it. Without a penalty, late homework and projects get full "
+        "In your time zone. A due date in Canvas overrides it. Without a penalty, late homework and projects get full "
         "points, and practice sets close."
     )
     link_canvas_settings = Text(
-        "In Canvas, display the grade as points: with Complete/Incomplete, the first point passes. Set late penalties "
-        "only here, because Canvas's late policy sees only a student's first score."
+        "In Canvas, display the grade as points: with Complete/Incomplete, a single point counts as complete. Set late "
+        "penalties only here, because Canvas's late policy sees only a student's first score."
     )
-    link_name = Text("Name of the link")
-    link_name_in_short = Text("If you leave it empty, the link has the name of the lesson or scenario.")
+    link_name = Text("Link name")
+    link_name_in_short = Text("If you leave it empty, the link is named after the lesson or scenario.")
     add_to_course = Text("Add to the course")
     back_to_course = Text("Back to your course")
     registered = Text("The lab is registered")
     registered_in_short = Text("You can close this page.")
     going_on = Text("Opening the lab")
     continue_ = Text("Continue")
-    window_title = Text("The lab needs a window of its own")
-    window_in_short = Text("Your browser blocks cookies inside the pages of other sites.")
+    window_title = Text("The lab needs its own window")
+    window_in_short = Text("Your browser blocks cookies in pages embedded in other sites.")
     open_window = Text("Open the lab in a new window")

@@ -16,8 +16,8 @@ from raft_core.sim.timeline import Branch
 class Diagnoses(Texts):
     """The limits of a diagnosis in a room."""
 
-    own_program = Text("The lab cannot explain a stall of your own program, because it does not know its rules.")
-    graded = Text("In a class or homework, finding what helps is left to you.")
+    own_program = Text("The lab can't explain why your own program stalls, because it doesn't know its rules.")
+    graded = Text("In a class or homework, it's up to you to find the fix.")
 
 
 async def diagnosis_frame(room: Room, branch: Branch, position: int, request: int, words: Words) -> Diagnosis:

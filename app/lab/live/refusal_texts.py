@@ -16,13 +16,13 @@ class Remedies(Texts):
 
     not_caught_up = Text("{server} is still catching up. Wait, then promote it.")
     nothing_of_own_term = Text("Not yet: a new leader must commit an entry first. Try again once it has.")
-    change_pending = Text("The previous change of members is not committed yet. Wait for that, then try again.")
+    change_pending = Text("The previous membership change isn't committed yet. Wait for it, then try again.")
     transfer_pending = Text("The leader is handing over to another server. Wait, then try again.")
     no_leader = Text("There is no leader to ask. Try again once one is elected.")
     last_voter = Text("Nobody would be left to vote. Add another voter first.")
-    operation_pending = Text("This client still waits for an answer. Let time pass, then try again.")
-    nothing_to_compact = Text("This server has nothing new for a snapshot. Get a write committed first.")
-    no_configuration = Text("This server does not know the members yet. Wait until it has caught up.")
+    operation_pending = Text("This client is still waiting for an answer. Let time pass, then try again.")
+    nothing_to_compact = Text("This server has nothing new to snapshot. Get a write committed first.")
+    no_configuration = Text("This server doesn't know the members yet. Wait until it has caught up.")
 
 
 _BY_RULE: Final = {

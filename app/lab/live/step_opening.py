@@ -46,7 +46,7 @@ class Openings(Texts):
 
     no_lesson = Text("This room has no lesson.")
     unknown_step = Text("“{scenario}” has no step “{step}”. The link may be for another version of the lesson.")
-    not_reached = Text("The lab could play this scenario only up to step {step}. Go on from there by hand.")
+    not_reached = Text("The lab could play this scenario only up to step {step}. Continue from there by hand.")
 
 
 class _Interrupted(Exception):  # noqa: N818 - control flow, not an error

@@ -16,7 +16,7 @@ class OwnRaftTexts(Texts):
     wide = Text("Hide the code, and widen the lab")
     test = Text("Test")
     test_all = Text("Run all checks")
-    test_all_help = Text("Continue past failures. A finished run has a report to hand in.")
+    test_all_help = Text("Continue past failures. A finished run produces a report that you can hand in.")
     last_stage = Text("Last stage to test")
     up_to = Text("up to {stage}")
     all_stages = Text("all stages")
@@ -24,29 +24,29 @@ class OwnRaftTexts(Texts):
     stop = Text("Stop")
     report = Text("Download the report")
     stages = Text("Stages")
-    talk = Text("Starts, and sets its election timer")
+    talk = Text("Starts and sets its election timer")
     election = Text("Elects one leader at a time")
-    replication = Text("Makes all logs equal")
+    replication = Text("Makes all logs match")
     persistence = Text("Keeps its promises through crashes")
-    snapshots = Text("Replaces its log by a snapshot (optional)")
+    snapshots = Text("Replaces its log with a snapshot (optional)")
     membership = Text("Adds and removes servers (optional)")
-    safety = Text("Breaks no property, whatever happens")
-    liveness = Text("Recovers when the faults are over")
+    safety = Text("Never violates a safety property")
+    liveness = Text("Recovers once the faults stop")
     introduction = Text(
-        "Your code plays the servers of a simulated cluster, and the tests attack it with crashes and lost messages. "
-        "It runs only in this browser."
+        "Your code runs the servers in a simulated cluster, and the tests attack it with crashes and lost messages. It "
+        "runs only in this browser."
     )
     press_test = Text(
-        "Press Test, or Ctrl+Enter. The first failure says what to write next, and opens in the lab. "
-        "Step through it there, and the debugger shows the lines that ran and the variables that changed."
+        "Press Test or Ctrl+Enter. The first failure tells you what to write next and opens in the lab. As you step "
+        "through it, the debugger shows which lines ran and which variables changed."
     )
     use_protocol = Text(
-        "Read each stage's brief below. It has the rules that the tests enforce, and hints. Handlers act through the "
-        "methods in protocol.py, and may print."
+        "Read each stage's brief below for hints and the rules that the tests enforce. Handlers act through the "
+        "methods in protocol.py and may print."
     )
     press_play = Text("Press Play to run your code as a live cluster, which you can cut and crash.")
     hand_in = Text(
-        "When a run has finished, download its report. It contains your code, and a course's project accepts it."
+        "When a run finishes, download its report. It contains your code, and you can hand it in for a course project."
     )
     briefs = Text("What each stage asks for")
     hint = Text("Hint: {topic}")
@@ -56,14 +56,14 @@ class OwnRaftTexts(Texts):
     fixed = Text("The previous failure is gone.")
     in_browser = Text("In your browser")
     preparing = Text(
-        "The editor is being prepared, and opens here when it is ready. That takes a minute or two after an "
-        "installation or an upgrade. Meanwhile, you can read the first stage below."
+        "The editor is being prepared and will open here when it's ready. That takes a minute or two after an "
+        "installation or upgrade. In the meantime, you can read the first stage below."
     )
     preparation_step = Text("Step {number} of {count}: {step}")
     checking = Text("looking for an earlier build")
     downloading = Text("downloading Python for the browser")
     building = Text("building the editor")
-    preparation_failed = Text("The editor could not be prepared. The rest of the lab works.")
+    preparation_failed = Text("The editor couldn't be prepared. The rest of the lab works.")
     try_again = Text(
         "The server's terminal shows the reason. If a download failed, check the network, and start the server again."
     )
@@ -72,11 +72,9 @@ class OwnRaftTexts(Texts):
         "This server was started without the editor and its debugger. Start it again with --editor, which downloads "
         "and builds them once:"
     )
-    ask_for_editor = Text("This server does not offer the editor. The person who runs it can turn it on:")
+    ask_for_editor = Text("This server doesn't offer the editor. The person who runs it can turn it on:")
     in_terminal = Text("In a terminal")
     create_project = Text(
         "These commands create a project and test it. There are also starters for rust, go, java and cpp."
     )
-    install_first = Text(
-        "Install Orbital Raft first: ask your instructor for its address, and run pip install git+ADDRESS."
-    )
+    install_first = Text("Install Orbital Raft first: ask your instructor for its URL and run pip install git+ADDRESS.")

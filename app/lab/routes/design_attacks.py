@@ -23,7 +23,7 @@ class DesignErrors(Texts):
     """The reasons why a design cannot be attacked."""
 
     no_rounds = Text("This lesson has no repairs.")
-    unknown_rule = Text("{rule} is not a repair that holds in this lesson.")
+    unknown_rule = Text("{rule} isn't a repair that works in this lesson.")
 
 
 def design_attacks_router(context: LabContext) -> APIRouter:

@@ -49,7 +49,7 @@ class HandbookTexts(Texts):
     search_label = Text("Search the handbook")
     search_example = Text("Ask a question, such as: can there be two leaders?")
     needs_scripts = Text("The search needs JavaScript.")
-    questions = Text("Questions that people ask")
+    questions = Text("Common questions")
     more_questions = Text("More questions")
     all_questions = Text("All questions")
     idea = Text("The idea behind it")
@@ -64,22 +64,20 @@ class HandbookTexts(Texts):
     decides = Text("See it decide")
     fails = Text("See it fail")
     scenarios = Text("Play the scenario")
-    practice = Text("Practise")
+    practice = Text("Practice")
     level = Text("{title} (level {level})")
     print_page = Text("Print this page")
     whole = Text("All pages, for printing")
     neighbours = Text("Previous and next page")
     untranslated = Text("Some of this page is in English, because its translation is missing or outdated.")
     chapters = Text("Chapters")
-    chapters_in_short = Text(
-        "Each chapter makes the arguments of one lesson in full, with the figures of its scenarios."
-    )
+    chapters_in_short = Text("Each chapter explains one lesson's reasoning in full, with figures from its scenarios.")
     chapter_of = Text("Lesson {number}: {title}")
     reading_time = Text("about {minutes} min to read")
     optional_part = Text("Optional, {minutes} min")
     try_it = Text("Try it")
     play_lesson = Text("Play the lesson")
-    bad_range = Text("The experiment does not offer this range of timeouts.")
+    bad_range = Text("The experiment doesn't offer this timeout range.")
 
 
 def handbook_router(context: LabContext) -> APIRouter:

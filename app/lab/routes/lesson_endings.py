@@ -31,15 +31,15 @@ class FinishTexts(Texts):
 
     attack = Text("The explorer attacks these rules, live")
     no_proof = Text(
-        "A schedule is one run of three to five servers, with faults of its own. Rules that no round covers are "
-        "Raft's. Surviving is evidence, and no proof: the next schedule could be the one that finds a break."
+        "A schedule is one run of three to five servers with its own faults. Any rule that no round covers comes from "
+        "Raft. Surviving is evidence, not proof: the next schedule could break your rules."
     )
     figure_key = Text(
-        "The paper's summary of Raft, in our words. The numbers are the rounds that lead to a rule, which is hidden "
-        "while one of them is open. No round covers the {count:rule|rules} with a dash."
+        "The paper's summary of Raft, in our words. The numbers show which rounds lead to each rule. A rule stays "
+        "hidden until you finish those rounds. No round covers the {count:rule|rules} with a dash."
     )
     round = Text("Round")
-    no_round = Text("In no round")
+    no_round = Text("Not in any round")
     next = Text("What comes next")
     lessons_next = Text("See the rules work together, with the timers, snapshots and clients that the rounds left out.")
 

@@ -36,13 +36,13 @@ class HomeTexts(Texts):
 
     in_english = Text("Some or all in English")
     core_path = Text(
-        "The core path takes about {hours:hour|hours}, including the reading. You play a scenario, read why it "
-        "turned out that way, and solve a problem, which takes a few minutes more. Each page leads on to the next. "
-        "The scenarios under “Going deeper” are optional."
+        "The core path takes about {hours:hour|hours}, including the reading. You play a scenario, read why it turned "
+        "out that way, and solve a problem, which takes a few more minutes. Each page leads to the next. The "
+        "scenarios under “Going deeper” are optional."
     )
     reading = Text("Then read {sections:section|sections}, {minutes} min")
     more_scenarios = Text("{n:scenario|scenarios}, {minutes} min")
-    needs_first_lesson = Text("It needs only the first lesson, and you can stop after any round.")
+    needs_first_lesson = Text("You only need the first lesson, and you can stop after any round.")
     first_round = Text("Play round 1")
     your_sheet = Text("Your sheet")
 

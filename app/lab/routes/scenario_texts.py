@@ -38,7 +38,7 @@ class ScenarioTexts(Texts):
     for_presenter = Text("For the presenter")
     ungraded = Text("In a lecture, this question earns no points.")
     teach = Text("Teach this scenario")
-    uncounted = Text("The homework is closed. Work in the lab no longer counts for it.")
+    uncounted = Text("The homework is closed. Work in the lab no longer counts toward it.")
     open_step = Text("Open this step")
     present = Text("Present from here")
     save_picture = Text("Save picture")

@@ -23,7 +23,7 @@ class SectionTexts(Texts):
     wrong = Text("Not quite.")
     show_problem = Text("Show the problem")
     next_section = Text("Next section: {title}")
-    solve = Text("Go on to the scenario's problem")
+    solve = Text("Continue to the scenario's problem")
     play = Text("Play “{title}”")
     end_of_reading = Text("This is the end of the reading for “{title}”.")
 

@@ -29,11 +29,11 @@ class PlainEvents(Texts):
     committed = Text("{server} committed {entry}.")
     deleted = Text("{server} deleted the end of its log.")
     answered_read = Text("{server} answered the read with {value}.")
-    change_refused = Text("The leader refuses this change, because the previous one is not finished.")
-    change_too_early = Text("The leader refuses this change, because no entry of its term is committed yet.")
-    needs = Text("{server} switched straight to the new list, where any {count} decide.")
+    change_refused = Text("The leader refuses this change, because the previous one isn't finished.")
+    change_too_early = Text("The leader refuses this change, because no entry from its term is committed yet.")
+    needs = Text("{server} switched straight to the new list, where any {count} can decide.")
     needs_after_one = Text("The list changed by only one server, so {server} needs {count}.")
-    needs_union = Text("{server} keeps both lists, and counts them as one: it needs {count}.")
+    needs_union = Text("{server} keeps both lists and counts them as one: it needs {count}.")
     needs_two = Text("{server} needs two majorities: {old} on the old list, and {new} on the new.")
     count = Text("{needed} of {voters}")
     read = Text("the read")
@@ -44,15 +44,15 @@ class PlainEvents(Texts):
 class PlainOmissions(Texts):
     """Descriptions of what a server did in place of an action that it took under another rule."""
 
-    no_vote = Text("{server} sent {candidate} no vote.")
-    no_refusal = Text("{server} sent no refusal.")
-    not_leader = Text("{server} did not become leader.")
-    same_role = Text("{server} did not step down.")
+    no_vote = Text("{server} didn't send {candidate} a vote.")
+    no_refusal = Text("{server} didn't send a refusal.")
+    not_leader = Text("{server} didn't become leader.")
+    same_role = Text("{server} didn't step down.")
     kept_log = Text("{server} kept the end of its log.")
     not_appended = Text("{server} kept {entry} out of its log.")
     uncommitted = Text("{server} left {entry} uncommitted.")
-    no_such_commit = Text("{server} committed no such entry.")
-    unanswered = Text("{server} left the read unanswered.")
+    no_such_commit = Text("{server} didn't commit that entry.")
+    unanswered = Text("{server} didn't answer the read.")
     same_list = Text("{server} kept its list of servers.")
     possible = Text("This move was possible.")
 
@@ -71,15 +71,15 @@ class PlainReasons(Texts):
 
     old_term = Text("The message is from an older term.")
     missing_entry = Text("{server} lacks the entry before the new ones.")
-    other_entry = Text("The entry before the new ones has another term on {server}.")
+    other_entry = Text("The entry before the new ones has a different term on {server}.")
     voted = Text("{server} has already given its vote to {candidate}.")
-    better_log = Text("By this rule, the log of {server} is better than the candidate's.")
+    better_log = Text("Under this rule, {server}'s log is better than the candidate's.")
     few_copies = Text("{server} knows of too few copies: {count}.")
-    old_entry = Text("An entry from an older term is not committed by counting its copies.")
-    few_replies = Text("Too few servers have confirmed that {server} still leads: {count}.")
+    old_entry = Text("An entry from an older term isn't committed by counting its copies.")
+    few_replies = Text("Too few servers have confirmed that {server} is still the leader: {count}.")
     promised = Text("{server} has promised its leader not to vote yet.")
     few_votes = Text("{server} has too few votes: {count}.")
-    unsaved = Text("{server} sends nothing until its disk has finished.")
+    unsaved = Text("{server} sends nothing until its disk write finishes.")
 
 
 _REASONS: Final = {

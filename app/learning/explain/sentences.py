@@ -30,13 +30,13 @@ class Steps(Texts):
     sent_after_write = Text("{source} finished writing to disk and sent its {message} to {to}.")
     answers = Text("{source} received {sender}'s {request} and answered with {message}.")
     sent_on_request = Text("{source} received {sender}'s {request} and sent {message} to {to}.")
-    after_removal = Text("The request to change the members also asked for this shutdown.")
+    after_removal = Text("The membership change request also asked for this shutdown.")
     delivered = Text("You delivered {source}'s {message} to {target}.")
     is_stopped = Text("{server} is stopped.")
     arrived = Text("{message} from {source} arrived at {target}.")
-    timer = Text("{server}'s {timer} timer ran out.")
+    timer = Text("{server}'s {timer} timer expired.")
     written = Text("{server}'s disk write completed.")
-    background_write = Text("The next write of the background load was due.")
+    background_write = Text("The next background write was due.")
     client_waited = Text("{client} waited too long for an answer.")
 
 

@@ -23,22 +23,22 @@ from raft_core.variant import VARIANTS
 class Statements(Texts):
     """The rules, as instructions to a server."""
 
-    timeout = Text("If you hear from no leader for a random time, stand for election in a new term.")
-    one_vote = Text("Vote at most once in a term.")
+    timeout = Text("If you don't hear from a leader for a random time, start an election in a new term.")
+    one_vote = Text("Vote at most once per term.")
     up_to_date = Text("Vote only for a candidate whose log is at least as up to date as yours.")
-    majority = Text("Lead only if more than half of the servers voted for you in this term.")
+    majority = Text("Become leader only if more than half of the servers voted for you in this term.")
     terms = Text("Become a follower when you see a higher term. Reject requests from a lower one.")
     append_only = Text("As leader, only append to your log, and keep sending each follower what it lacks.")
     consistency = Text("Accept entries only if you have the entry that comes before them.")
     conflicts = Text("Delete entries only from the first one that conflicts with the leader's.")
-    commit = Text("Commit an entry when a majority has stored it. Only then tell the client OK.")
-    own_term = Text("Count copies only for entries of your own term. Older entries commit with them.")
-    apply = Text("Apply only committed entries, in order, and each command once.")
+    commit = Text("Commit an entry once a majority has stored it. Don't tell the client OK before that.")
+    own_term = Text("Count copies only for entries from your own term. Older entries commit with them.")
+    apply = Text("Apply only committed entries, in order, and apply each command only once.")
     persistence = Text("Keep your term, your vote and your log through a crash.")
     write_first = Text("Write to disk before you reply, and before you count yourself.")
     reads = Text("Answer a read only when you know that you have applied every committed write.")
-    changes = Text("Change one voter at a time, or ask both the old and the new majority.")
-    voters = Text("Count only the voters of the latest configuration in your log.")
+    changes = Text("Change one voter at a time, or require both the old and the new majority.")
+    voters = Text("Count only the voters in the latest configuration in your log.")
 
 
 class Headings(Texts):

@@ -44,12 +44,12 @@ class Clashes(Texts):
     """The requests that a safe design can leave waiting."""
 
     read = Text(
-        "A read waits for as long as nobody writes. The new leader answers only after committing an entry of its "
-        "term, and it has none."
+        "A read waits until somebody writes. The new leader answers only after committing an entry from its own term, "
+        "and it doesn't have one."
     )
     change = Text(
-        "The failed server cannot be removed for as long as nobody writes. The new leader must first commit an entry "
-        "of its term, and it has none."
+        "The failed server can't be removed until somebody writes. The new leader must first commit an entry from its "
+        "own term, and it doesn't have one."
     )
 
 

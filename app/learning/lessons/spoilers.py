@@ -16,9 +16,9 @@ from raft_core.phrase import Text, Texts
 class Withheld(Texts):
     """The replacements for texts that are withheld."""
 
-    goal = Text("A goal of step {step}")
-    question = Text("The question of step {step}")
-    step = Text("This run has not reached this step. Its text is left out, because it could give away an answer.")
+    goal = Text("A goal in step {step}")
+    question = Text("The question in step {step}")
+    step = Text("This run hasn't reached this step. Its text is left out, because it could give away an answer.")
 
 
 @dataclass(slots=True, frozen=True)

@@ -15,22 +15,22 @@ class PracticeErrors(Texts):
     busy = Text("The server is busy with other problems. Try again in a few seconds.")
     too_many = Text("Too many practice requests came from your address. Try again in {seconds:second|seconds}.")
     rate = Text("at most {count} requests a minute")
-    foreign_origin = Text("A page from {origin} cannot submit answers here.")
+    foreign_origin = Text("A page from {origin} can't submit answers here.")
 
 
 class GradedErrors(Texts):
     """The reasons for refusing a request about graded problems."""
 
-    unknown_exercise = Text("This assignment has no such type of problem.")
-    unknown_problem = Text("This problem is not available. The problems of one type open one after the other.")
-    not_posed = Text("This problem has not been opened. Reload the page.")
+    unknown_exercise = Text("This assignment has no such problem type.")
+    unknown_problem = Text("This problem isn't available. Problems of the same type open one at a time.")
+    not_posed = Text("This problem hasn't been opened. Reload the page.")
     already_answered = Text("You have already answered this, and the first answer counts. Reload the page to see it.")
     closed = Text("This assignment is closed.")
     too_many = Text("A quiz can have at most {count} problems.")
-    quiz_started = Text("Students have started this quiz, so its problems cannot change.")
-    quiz_never_closes = Text("A quiz needs a due date, because students see their results only after it.")
+    quiz_started = Text("Students have started this quiz, so its problems can't change.")
+    quiz_never_closes = Text("A quiz needs a due date, because students see their results only after that date.")
     no_example = Text("There is no example of this misconception that a lecture can show.")
-    no_lecture = Text("Start a lecture of this course first.")
+    no_lecture = Text("Start a lecture in this course first.")
 
 
 class PathTexts(Texts):
@@ -38,7 +38,7 @@ class PathTexts(Texts):
 
     core = Text("The core set")
     core_in_short = Text(
-        "These {count} levels cover all six outcomes in about {minutes} minutes. Continue takes you through them. "
+        "These {count} levels cover all six outcomes in about {minutes} minutes. Press Continue to go through them. "
         "All levels together take about {hours} hours."
     )
     minutes = Text("{minutes} min")
@@ -46,7 +46,7 @@ class PathTexts(Texts):
     self_test = Text("Self-test")
     take_self_test = Text("Take the self-test")
     self_test_in_short = Text(
-        "{count} mixed problems without hints, in about {minutes} minutes. At the end you see what to revise."
+        "{count} mixed problems without hints, in about {minutes} minutes. At the end you'll see what to review."
     )
 
 
@@ -56,11 +56,11 @@ class Outcomes(Texts):
     title_1 = Text("Explain why consensus is needed")
     summary_1 = Text("Why linearizable operations and automatic elections need it, and what no algorithm can promise.")
     title_2 = Text("Trace a write")
-    summary_2 = Text("From the client to the state machine, with every disk and every quorum on the way.")
+    summary_2 = Text("From the client to the state machine, with every disk and every quorum along the way.")
     title_3 = Text("Apply the election restriction")
     summary_3 = Text("Who may become leader, and why safety depends on it.")
     title_4 = Text("Diagnose a cluster")
-    summary_4 = Text("Find a fault from leader stability, commit latency, elections and snapshots.")
+    summary_4 = Text("Find a fault by looking at leader stability, commit latency, elections and snapshots.")
     title_5 = Text("Choose a way to read")
     summary_5 = Text("Read-index or lease, and what each assumes about clocks.")
     title_6 = Text("Reason about partitions")

@@ -27,7 +27,7 @@ from raft_core.phrase import Text, Texts
 class ExportNotes(Texts):
     """Warnings about the rows and columns of an exported gradebook."""
 
-    not_begun_left_out = Text("{title} is left out, because it has not begun")
+    not_begun_left_out = Text("{title} is left out, because it hasn't started")
     open_quiz_left_out = Text("{title} is left out, because the quiz is still open")
     scores_left_out = Text("{title} is left out, although it has scores that count in the gradebook")
     dropped_left_out = Text("These students are left out, because they have dropped the course: {names}")
@@ -35,12 +35,12 @@ class ExportNotes(Texts):
     extended = Text("{title}: the file has no score for {names}, for whom the quiz is still open")
     scaled = Text("{title}: the scores are scaled from {possible} points to {maximum}")
     excused_in_moodle = Text(
-        "{title}: the grade of {names} is empty, because Moodle cannot import an excuse; mark it as “Excluded” there"
+        "{title}: the grade for {names} is empty, because Moodle can't import “excused”; mark it as “Excluded” there"
     )
     shared_correction = Text(
         "{title}: the correction for {names} is for the whole lecture, so this lesson gets its share"
     )
-    above_maximum = Text("{title}: the score of {names} is above the maximum of {possible}, which Moodle may refuse")
+    above_maximum = Text("{title}: the score for {names} is above the maximum of {possible}, which Moodle may refuse")
 
 
 LEFT_OUT: Final = {"not_begun": ExportNotes.not_begun_left_out, "open_quiz": ExportNotes.open_quiz_left_out}

@@ -8,7 +8,7 @@ class Grades(Texts):
 
     of_scenario = Text("{title}: {says}")
     verified = Text("Verified: {steps} events were replayed, and all of them match.")
-    replayed = Text("Replayed: all {steps} events match, but the signature was not checked.")
+    replayed = Text("Replayed: all {steps} events match, but the signature wasn't checked.")
     remark = Text("{reason}.")
     not_signed = Text("Not signed: {reason}.")
     not_verified = Text("Not verified: {reason}.")
@@ -19,9 +19,9 @@ class Grades(Texts):
     no_lesson = Text("the trace does not belong to a lesson")
     other_lesson = Text("the trace belongs to the lesson {lesson}")
     only_one_lesson = Text("only {lesson} is graded")
-    unknown_lesson = Text("there is no lesson {lesson}; lessons are {lessons}")
+    unknown_lesson = Text("there is no lesson {lesson}; the lessons are {lessons}")
     unknown_scenario = Text("there is no scenario {scenario} that counts; {lesson} has {scenarios}")
-    other_revision = Text("it was recorded with another revision of the lesson ({revision})")
+    other_revision = Text("it was recorded with a different revision of the lesson ({revision})")
     other_revision_and_cluster = Text("{other_revision}, and it starts with a different cluster than the scenario")
     other_cluster = Text("it starts with a different cluster than the scenario, or the scenario has changed since")
     counts_less_now = Text("under revision {revision} some of its goals or answers do not count")
@@ -31,7 +31,7 @@ class Grades(Texts):
         "the signature does not match: the trace comes from another server, such as the student's own, or was changed"
     )
     no_signature = Text("the trace is unsigned, perhaps because it comes from the static site")
-    counts_partly = Text("this server did not sign it, so it counts {percent} percent")
+    counts_partly = Text("this server did not sign it, so it counts for {percent} percent")
     presented = Text("it is the run that the class was shown")
     recorded_by = Text("{name} recorded it")
     anonymous = Text("it does not say who recorded it")
@@ -40,7 +40,7 @@ class Grades(Texts):
     fault = Text("Orbital Raft failed on it ({fault}); please report this")
     not_counted = Text("the scenario {scenario} does not count")
 
-    file_too_large = Text("the file is larger than {size} MB; a recorded session has a few kilobytes")
+    file_too_large = Text("the file is larger than {size} MB; a recorded session takes a few kilobytes")
     page_too_large = Text("the page's recording unpacks to more than {size} MB")
     page_damaged = Text("the file is damaged or cut off; ask the student to save it again")
     too_many_traces = Text("the page has more than {count} traces")
@@ -64,13 +64,13 @@ class Grades(Texts):
         "Students worked on different revisions of {lesson}, with {lowest} to {highest} possible points."
     )
     several_not_in_gradebook = Text(
-        "These students are not in the gradebook, or share a name with another student, and get no score: {names}"
+        "These students aren't in the gradebook, or share a name with another student, and get no score: {names}"
     )
     not_in_gradebook = Text(
-        "{student} is not in the gradebook, or shares a name with another student; a roster can say who it is"
+        "{student} is not in the gradebook, or shares a name with another student; a roster can say who this is"
     )
     new_column = Text("the gradebook has no assignment {name}, so Canvas will create it")
-    scaled_to_canvas = Text("{title}: the scores are scaled from {possible} points to the {maximum} of Canvas's column")
+    scaled_to_canvas = Text("{title}: the scores are scaled from {possible} points to the {maximum} in Canvas's column")
     no_points_in_canvas = Text(
         "{title}: Canvas's column has {maximum} points, so the scores are not scaled, and are out of {possible}"
     )
@@ -79,10 +79,9 @@ class Grades(Texts):
     higher_replaced = Text("{title}: importing the file lowers these grades in Canvas: {names}")
     did_you_mean = Text("did you mean {name}?")
     namesake = Text(
-        "{student} shares a name with another student and has no identifier, so is left out; use a gradebook or a"
-        " roster"
+        "{student} is left out: the name isn't unique, and there's no identifier; use a gradebook or a roster"
     )
-    not_in_moodle = Text("{student} has no username, ID number or e-mail address in the roster, so is left out")
+    not_in_moodle = Text("{student} is left out: the roster has no username, ID number or email for them")
     not_started = Text("{count:student|students} on the roster did not take part, and the file has no grade for them")
     lacks_identifier = Text("“{column}” is empty for {names}, so Moodle could give their grades to somebody else")
     map_by = Text("identify the students by “{column}”, which is complete")

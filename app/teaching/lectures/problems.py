@@ -34,7 +34,7 @@ from raft_core.practice import ProblemKey
 class LectureTexts(Texts):
     """The texts of problems in a lecture."""
 
-    no_puzzles = Text("Puzzles are not offered in a lecture, because each student needs a lab of their own.")
+    no_puzzles = Text("Puzzles aren't offered in a lecture, because each student needs their own lab.")
     not_shown = Text("This problem is no longer shown to the class.")
     not_revealed = Text("Reveal the answer first.")
     no_demonstration = Text("This group of answers has no such demonstration.")

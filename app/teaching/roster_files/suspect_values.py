@@ -24,7 +24,7 @@ class Suspicions(Texts):
     """Why a name or address looks wrong."""
 
     incomplete_name = Text("the name “{name}” looks incomplete")
-    doubled_name = Text("the name “{name}” seems to have a part twice")
+    doubled_name = Text("the name “{name}” seems to have a repeated part")
     incomplete_address = Text("“{address}” does not look like one complete address")
     several_addresses = Text("there are several addresses, and only {address} is used")
 

@@ -51,7 +51,7 @@ class TableFileErrors(Texts):
     not_a_table = Text("this is neither text nor an Excel workbook without a password; save it as .xlsx or as CSV")
     too_large = Text("the workbook is too large: {excess}; copy the list into a new one, or save it as CSV")
     other_columns = Text("the sheets “{first}” and “{other}” have different columns, so they cannot be read together")
-    mixed_encodings = Text("only a part of the file is UTF-8; save it again as CSV UTF-8")
+    mixed_encodings = Text("only part of the file is UTF-8; save it again as CSV UTF-8")
 
 
 class TableFileError(ValueError):

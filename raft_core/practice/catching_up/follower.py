@@ -31,19 +31,19 @@ class InstallTexts(Texts):
     term_label = Text("The term at that index")
     commit_label = Text("Your commitIndex")
     stale = Text(
-        "You have already applied up to index {commit}, so the snapshot up to {index} tells you nothing new. "
-        "You acknowledge it, and your last index and commitIndex stay."
+        "You have already applied up to index {commit}, so the snapshot up to {index} tells you nothing new. You "
+        "acknowledge it, and your last index and commitIndex don't change."
     )
     matches = Text(
         "Your entry {index} has term {term}, like the snapshot's last one. So you keep the entries after it."
     )
     conflicts = Text(
-        "Your entry {index} has term {own}, not {term}. So you discard your whole log, and continue from the snapshot."
+        "Your entry {index} has term {own}, not {term}. So you discard your whole log and continue from the snapshot."
     )
-    commits = Text("A snapshot has only committed entries, so commitIndex becomes {index}.")
+    commits = Text("A snapshot contains only committed entries, so commitIndex becomes {index}.")
     commits_or_waits = Text(
-        "A snapshot has only committed entries, so commitIndex can become {index}. Leaving it at {commit} is right "
-        "too, because Figure 13 lets you reply without loading this snapshot."
+        "A snapshot contains only committed entries, so commitIndex can become {index}. Leaving it at {commit} is "
+        "right too, because Figure 13 lets you reply without loading this snapshot."
     )
     marking = Text(
         "Also accept commitIndex {commit}, because Figure 13 lets such a follower reply without loading the snapshot."
@@ -53,8 +53,8 @@ class InstallTexts(Texts):
         "Compare lastIncludedIndex with your commitIndex first. Then look at your own entry at that index."
     )
     hint_rule = Text(
-        "Ignore a snapshot that covers only what you have applied. Otherwise keep your later entries if you "
-        "have its last entry with the same term, and discard your whole log if not (Figure 13)."
+        "Ignore a snapshot that covers only what you've already applied. Otherwise, keep your later entries if you "
+        "have the snapshot's last entry with the same term. If you don't, discard your whole log (Figure 13)."
     )
     hint_step = Text(
         "The snapshot ends at index {index} with term {term}. Your commitIndex is {commit}, and your entry "

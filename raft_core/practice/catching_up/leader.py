@@ -45,29 +45,27 @@ class ProbeTexts(Texts):
         "ends at {next}."
     )
     stopped = Text(
-        "The logs agree only up to index {common}, but you cannot go back beyond your snapshot. So {follower} rejects "
+        "The logs agree only up to index {common}, but you can't go back beyond your snapshot. So {follower} rejects "
         "{count:request|requests}, and nextIndex ends at {next}."
     )
     appended = Text(
         "The request with prevLogIndex {common} succeeds and carries entry {match}, so matchIndex becomes {match}."
     )
-    deleted = Text("{follower} deletes {count:entry|entries}, which is all that it has after index {common}.")
-    boundary = Text("You still know the term of entry {index} from your snapshot, so you need not send it.")
+    deleted = Text("{follower} deletes {count:entry|entries}, which is everything it has after index {common}.")
+    boundary = Text("Your snapshot records entry {index}'s term, so you don't need to send the snapshot.")
     last_probe = Text(
         "Your snapshot records the term of entry {index}, so the last of these requests has prevLogIndex {index}."
     )
     installed = Text(
-        "You have discarded entry {index}, so you send InstallSnapshot. It confirms the entries up to there, so "
+        "You have discarded entry {index}, so you send InstallSnapshot. It covers the entries up to that index, so "
         "matchIndex becomes {index}."
     )
     watch = Text("Watch the leader search")
     caption = Text("{leader} goes back one entry at a time. Watch its nextIndex and matchIndex for {follower}.")
-    hint_look = Text(
-        "Find the last index at which both logs have the same term. Then follow nextIndex down towards it."
-    )
+    hint_look = Text("Find the last index where both logs have the same term. Then follow nextIndex down toward it.")
     hint_rule = Text(
-        "A request has prevLogIndex = nextIndex − 1, and succeeds if the follower has that entry with the same "
-        "term. If the leader has discarded the entry at nextIndex, it sends its snapshot instead (Figure 2, §7)."
+        "A request has prevLogIndex = nextIndex − 1 and succeeds if the follower has that entry with the same term. If "
+        "the leader has discarded the entry at nextIndex, it sends its snapshot instead (Figure 2, §7)."
     )
     hint_step = Text("{probe} Check whether {follower} has that entry.")
     probed = Text("the first prevLogIndex")

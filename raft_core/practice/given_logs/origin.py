@@ -29,32 +29,32 @@ MAX_FOLLOW_UP_STEPS: Final = MAX_STEPS // 30
 class OriginTexts(Texts):
     """The verdicts on given logs, and their assumptions."""
 
-    possible = Text("These logs can arise. The simulator has confirmed a run that leads to them from empty logs.")
+    possible = Text("These logs can arise. The simulator confirmed a run that produces them from empty logs.")
     impossible = Text("No run of Raft ends in this state.")
     undecided = Text(
         "Not decided: the search found neither a run nor a proof within its limits of {steps} steps and "
         "{directives} lines of script."
     )
     refuted = Text(
-        "No server can have won term {term} and written its entries in a way that leaves these logs (§5.3, §5.4.1). "
+        "No server could have won term {term} and written its entries in a way that leaves these logs (§5.3, §5.4.1). "
         "A complete search tried every leader, every majority and every way to copy entries, up to term {last}."
     )
     assumes_size = Text(
         "The cluster has always had {size:server|servers}, which follow Raft's rules and keep their disks."
     )
     assumes_any_logs = Text("The servers without a row may have any log.")
-    assumes_terms = Text("No server has been beyond the current term in its row, so the last term is {term}.")
+    assumes_terms = Text("No server has gone past the current term in its row, so the last term is {term}.")
     assumes_no_noop = Text(
-        "A new leader does not have to append a no-op. If it does, that is one of its term's entries."
+        "A new leader doesn't have to append a no-op. If it does, that is one of its term's entries."
     )
     assumes_logs_only = Text(
         "The run reproduces the logs and current terms. Its votes, commit indices and stopped servers may differ."
     )
     with_term = Text("These logs can arise if the servers have reached term {term}.")
     with_size = Text("These logs can arise in a cluster of {size} servers.")
-    follower_possible = Text("The log of {server} is possible beside that of S1.")
-    follower_impossible = Text("The log of {server} is impossible beside that of S1.")
-    follower_undecided = Text("It is not decided whether the log of {server} is possible beside that of S1.")
+    follower_possible = Text("{server}'s log is possible alongside S1's.")
+    follower_impossible = Text("{server}'s log is impossible alongside S1's.")
+    follower_undecided = Text("The lab couldn't decide whether {server}'s log is possible alongside S1's.")
 
 
 _FOLLOWER_TEXTS: Final = {

@@ -30,18 +30,20 @@ class OutlookTexts(Texts):
     )
     can_win = Text("{server} can win with {count:vote|votes} of {size}: {voters}.")
     cannot_win = Text("{server} needs {needed} votes, but only {voters} would vote for it.")
-    winners_now = Text("With {down} down, {servers} can be elected now. A restart adds no other.")
+    winners_now = Text("With {down} down, {servers} can be elected now. A restart wouldn't let anyone else win.")
     winners_both = Text("With {down} down, {now} can be elected now, and {later} only after a restart.")
     winners_later = Text("With {down} down, nobody can be elected now. After a restart, {servers} can.")
-    wins_later = Text("{server} cannot win now. After a restart of {down}, it can get the votes of {voters}.")
+    wins_later = Text("{server} can't win now. After restarting {down}, it can get votes from {voters}.")
     none_safe = Text("No entry is known to be safe.")
     safe = Text(
-        "The log of {server} is safe at {indices}. Every majority includes one of {guards}, and none of them will "
-        "ever vote for a candidate that lacks a safe entry (§5.4)."
+        "{server}'s log is safe at {indices}. Every majority includes one of {guards}, and none of them will ever vote "
+        "for a candidate that lacks a safe entry (§5.4)."
     )
-    lost = Text("Entry {index} of term {term} can still be lost: {leader} can be elected without it, and overwrite it.")
+    lost = Text(
+        "Entry {index} from term {term} can still be lost: {leader} can be elected without it and overwrite it."
+    )
     lost_later = Text(
-        "Entry {index} of term {term} can still be lost, although the next leader has it. A repair that stops early "
+        "Entry {index} from term {term} can still be lost, although the next leader has it. A repair that stops early "
         "makes a log less up to date, and {leader} can then be elected without the entry."
     )
 

@@ -22,10 +22,10 @@ class StoryTexts(Texts):
     appends = Text("appends {count:entry|entries} at {indices}")
     appends_nothing = Text("appends nothing")
     copies = Text("copies its log {copies}")
-    copies_nothing = Text("copies its log to nobody")
+    copies_nothing = Text("doesn't copy its log to anyone")
     copy = Text("to {servers} up to index {index}")
     all_servers = Text("all servers")
-    overwrites = Text("{copies}, which overwrites entries of {servers}")
+    overwrites = Text("{copies}, which overwrites entries on {servers}")
 
 
 @dataclass(frozen=True)

@@ -37,30 +37,31 @@ class HandlerTexts(Texts):
 
     more_than_half = Text("It asks for more than half of the servers: 2 of 3, 3 of 4, and 3 of 5.")
     without_leader = Text(
-        "The count leaves out the leader, which has every entry. With the leader, these are 2 of 3, 3 of 4, and 3 of 5."
+        "The count leaves out the leader, which has every entry. With the leader, that makes 2 of 3, 3 of 4, and 3 of "
+        "5."
     )
     lower_median = Text(
         "In ascending order, the values from this position on are more than half: 2 of 3, 3 of 4, and 3 of 5."
     )
-    no_later_entry = Text("No entry has a later term than its leader, so this only lets entries of its own term pass.")
+    no_later_entry = Text("No entry has a later term than its leader, so only entries from the current term pass.")
     already_adopted = Text(
         "A later term has already been adopted above, so the terms are equal unless the message is old."
     )
 
     stays_after_reply = Text(
-        "S1 learns of term 2 from a reply, and keeps its role. It writes a different entry than S2 at the same index "
+        "S1 learns about term 2 from a reply and keeps its role. It writes a different entry than S2 at the same index "
         "and term."
     )
     keeps_vote_after_reply = Text(
-        "S1 learns of term 2 from a reply, and keeps its old vote. It refuses S2, which needed that vote to be elected."
+        "S1 sees term 2 in a reply and keeps its old vote. It refuses S2, which needed that vote to be elected."
     )
 
     new_term = Text("A server that sees a later term adopts it, clears its vote and becomes a follower (§5.1).")
     stale_request = Text("A request from an earlier term is refused (§5.1).")
-    one_vote = Text("A server votes for one candidate per term, and repeats that vote if it is asked again (§5.2).")
+    one_vote = Text("A server votes for one candidate per term and repeats that vote if it's asked again (§5.2).")
     restriction = Text(
-        "The candidate's log must be at least as up to date as the voter's whole log: "
-        "the later last term wins, and if they are equal, the longer log (§5.4.1)."
+        "The candidate's log must be at least as up to date as the voter's whole log: the later last term wins, and if "
+        "the terms are equal, the longer log wins (§5.4.1)."
     )
     record_vote = Text("A server that grants its vote records it, and restarts its election timer (§5.2).")
     disk_first = Text("The term, the vote and the log must be on disk before a message depends on them (Figure 2).")
@@ -68,20 +69,21 @@ class HandlerTexts(Texts):
     consistency = Text("A follower accepts entries only if its entry at prevLogIndex has prevLogTerm (§5.3).")
     acknowledge = Text("A follower acknowledges its log only up to the last entry of this request (§5.3).")
     merge = Text(
-        "A follower deletes entries from the first conflict on, and only then. It appends the entries that it lacks "
-        "(§5.3)."
+        "A follower deletes entries only if there's a conflict, starting at the first one. It appends the entries that "
+        "it lacks (§5.3)."
     )
     follower_commit = Text(
-        "commitIndex rises to leaderCommit, but not beyond this request's last entry, and never falls (Figure 2)."
+        "commitIndex advances to leaderCommit, but not past this request's last entry. It never decreases (Figure 2)."
     )
     campaign = Text("A candidate increments its term and votes for itself (§5.2).")
-    stale_reply = Text("A reply counts only in the term and the role in which its request was sent (§5.1).")
-    count_vote = Text("A candidate counts each server that grants its vote once (§5.2).")
-    majority = Text("A majority is more than half of all servers, also if their number is even (§5.2).")
+    stale_reply = Text("A reply counts only in the same term and role that its request was sent in (§5.1).")
+    count_vote = Text("A candidate counts each granted vote only once per server (§5.2).")
+    majority = Text("A majority is more than half of all servers, even with an even number of servers (§5.2).")
     progress = Text(
-        "Success raises matchIndex to the request's last entry, and never lowers it. A refusal only lowers nextIndex "
+        "Success raises matchIndex to the request's last entry and never lowers it. A refusal only lowers nextIndex "
         "(§5.3)."
     )
     leader_commit = Text(
-        "A leader commits the highest entry that more than half of the servers have, if it is of its term (§5.4.2)."
+        "A leader commits the highest entry that more than half of the servers have, if that entry is from its own "
+        "term (§5.4.2)."
     )

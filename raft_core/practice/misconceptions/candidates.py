@@ -15,7 +15,7 @@ _THREE: Final = f"cluster S1 S2 S3 {BY_HAND}"
 LEAVES_OWN_VOTE_FREE: Final = CandidateMistakes.declare(
     "leaves-own-vote-free",
     key="own_vote",
-    title="A candidate need not record its own vote",
+    title="A candidate doesn't need to record its own vote",
     feedback="A candidate sets votedFor to itself. Otherwise it could also vote for a rival in the same term (§5.2).",
     scenario="an-election",
     variant="leaves_own_vote_free",
@@ -34,7 +34,7 @@ COUNTS_OLD_VOTES: Final = CandidateMistakes.declare(
     "counts-old-votes",
     key="old_votes",
     title="Votes from older terms count",
-    feedback="A vote is valid for one term only. In the next term, the voter may elect someone else (§5.1).",
+    feedback="A vote is valid for only one term. In the next term, the voter may elect someone else (§5.1).",
     scenario="split-votes",
     variant="counts_old_votes",
     caption="These candidates count old votes. S1 wins term 2 with a vote from term 1, and S2 wins term 2 as well.",
@@ -72,7 +72,7 @@ COUNTS_VOTES_TWICE: Final = CandidateMistakes.declare(
 NEVER_STEPS_DOWN: Final = CandidateMistakes.declare(
     "never-steps-down",
     key="stays",
-    title="A newer term does not change the role",
+    title="A newer term doesn't change the role",
     feedback="A candidate or leader that sees a newer term in any request or reply becomes a follower (§5.1).",
     scenario="a-leader-that-does-not-know",
     variant="never_steps_down",
@@ -96,7 +96,7 @@ CLEARS_VOTE_UNDER_LEADER: Final = CandidateMistakes.declare(
     "(§5.2).",
     scenario="an-election",
     variant="clears_vote_under_leader",
-    caption="These servers clear their vote. S2 elects S1, hears from it, and elects S3 in the same term.",
+    caption="These servers clear their vote. S2 votes for S1, hears from it, and votes for S3 in the same term.",
     script=harm_script(
         f"{_THREE} noop=off variant=clears_vote_under_leader",
         "timeout S1; timeout S3",
@@ -111,12 +111,12 @@ COMPARES_WITH_COMMIT_INDEX: Final = CandidateMistakes.declare(
     "compares-with-commit-index",
     key="known",
     title="A candidate needs only the entries that the voter knows to be committed",
-    feedback="A voter compares the candidate's log with its whole log. It may hold a committed entry without knowing "
-    "that yet (§5.4.1).",
+    feedback="A voter compares the candidate's log with its own entire log. It may hold a committed entry without "
+    "knowing it yet (§5.4.1).",
     scenario="the-election-restriction",
     variant="compares_with_commit_index",
-    caption="These servers compare with their commitIndex. S2 does not know yet that entry 2 is committed, and elects "
-    "S3, which overwrites it.",
+    caption="These servers compare with their commitIndex. S2 doesn't know yet that entry 2 is committed, so it helps "
+    "elect S3, which overwrites that entry.",
     script=harm_script(
         f"{_THREE} variant=compares_with_commit_index\n"
         "server S1 log=1,1 commit=2\nserver S2 log=1,1 commit=1\nserver S3 log=1 commit=1",

@@ -13,9 +13,9 @@ class CommitmentMistakes(Mistakes):
 COUNTS_OLD_TERMS: Final = CommitmentMistakes.declare(
     "counts-old-terms",
     key="old_terms",
-    title="A leader commits entries of earlier terms by counting",
-    feedback="You counted the copies of an entry of an earlier term. A leader commits such entries only together with "
-    "an entry of its own term (§5.4.2).",
+    title="A leader commits entries from earlier terms by counting copies",
+    feedback="You counted the copies of an entry from an earlier term. A leader commits such entries only together "
+    "with an entry from its own term (§5.4.2).",
     scenario="only-your-own-term",
     variant="counts_old_terms",
     caption="These leaders count copies of old entries. S1 commits entry 2 that way, and S5 then overwrites it "
@@ -41,8 +41,8 @@ MAJORITY_IS_COMMITTED: Final = CommitmentMistakes.declare(
     "majority-is-committed",
     key="majority",
     title="An entry on a majority is committed",
-    feedback="You took an entry on a majority for committed. A server whose last entry has a later term can still be "
-    "elected and overwrite it (§5.4.2).",
+    feedback="You assumed that an entry on a majority is committed. A server whose last entry has a later term can "
+    "still be elected and overwrite it (§5.4.2).",
     scenario="only-your-own-term",
     variant="counts_old_terms",
     harm=COUNTS_OLD_TERMS.harm,
@@ -52,15 +52,15 @@ WAITS_FOR_ALL: Final = CommitmentMistakes.declare(
     "waits-for-all",
     key="all",
     title="Every server must have an entry",
-    feedback="You waited for every server. Raft needs only a majority, so a slow server delays nothing (§5.3).",
+    feedback="You waited for every server. Raft needs only a majority, so a slow server doesn't delay anything (§5.3).",
     scenario="the-path-of-one-write",
 )
 
 LEADER_DOES_NOT_COUNT: Final = CommitmentMistakes.declare(
     "leader-does-not-count",
     key="itself",
-    title="The leader does not count itself",
-    feedback="You counted only the followers. The leader's own copy counts towards the majority (§5.3).",
+    title="The leader doesn't count itself",
+    feedback="You counted only the followers. The leader's own copy counts toward the majority (§5.3).",
     scenario="the-path-of-one-write",
 )
 
@@ -68,7 +68,7 @@ COUNTS_UNACKNOWLEDGED: Final = CommitmentMistakes.declare(
     "counts-unacknowledged",
     key="unacknowledged",
     title="Unacknowledged copies count",
-    feedback="You counted the entries in the followers' logs. The leader cannot see those logs, and counts only what "
+    feedback="You counted the entries in the followers' logs. The leader can't see those logs and counts only what "
     "matchIndex confirms (Figure 2).",
     scenario="the-path-of-one-write",
 )
@@ -76,7 +76,7 @@ COUNTS_UNACKNOWLEDGED: Final = CommitmentMistakes.declare(
 COUNTS_LEARNERS: Final = CommitmentMistakes.declare(
     "counts-learners",
     key="learners",
-    title="Learners count towards a majority",
+    title="Learners count toward a majority",
     feedback="You counted a learner. It receives the log, but only voters form a majority (diss. 4.2.1).",
     scenario="one-server-at-a-time",
     variant="learners_count",
@@ -98,7 +98,7 @@ ONE_JOINT_MAJORITY: Final = CommitmentMistakes.declare(
     "one-joint-majority",
     key="union",
     title="A joint configuration needs one majority of all its servers",
-    feedback="You counted the old and the new voters together. Each of the two groups must have its own majority (§6).",
+    feedback="You counted the old and the new voters together. Each group needs its own majority (§6).",
     scenario="from-three-to-five",
     variant="joint_union",
     caption="These servers count both groups together. S1 commits with the new voters alone, and the old voters elect "
@@ -127,8 +127,8 @@ REPLACED_LEADER_STOPS: Final = CommitmentMistakes.declare(
     "replaced-leader-stops",
     key="replaced",
     title="A leader stops committing as soon as another is elected",
-    feedback="You let the new election stop the old leader. It follows its rules until it hears of the later term "
-    "(§5.1).",
+    feedback="You let the new election stop the old leader. The old leader keeps following its rules until it hears "
+    "about the later term (§5.1).",
     scenario="a-leader-that-does-not-know",
 )
 
@@ -136,8 +136,8 @@ TRUSTS_THE_BEST_LOG: Final = CommitmentMistakes.declare(
     "trusts-the-best-log",
     key="best_log",
     title="The most up-to-date log is safe",
-    feedback="You trusted the most up-to-date log. Its server may fail, and a majority can elect a leader without it "
-    "(§5.4).",
+    feedback="You trusted the most up-to-date log. Its server may fail, and a majority can elect a leader without "
+    "that server (§5.4).",
     scenario="the-election-restriction",
 )
 
@@ -145,7 +145,7 @@ ONLY_THE_NEXT_LEADER: Final = CommitmentMistakes.declare(
     "only-the-next-leader",
     key="next_leader",
     title="Only the next leader matters",
-    feedback="It is not enough that every server that can win now has the entry. A leader's repair can make a log less "
+    feedback="It isn't enough that every server that can win now has the entry. A leader's repair can make a log less "
     "up to date, and then another server can win (§5.3, §5.4.1).",
     scenario="only-your-own-term",
 )

@@ -8,7 +8,7 @@ from raft_core.practice.recorder import PAUSE
 class HarmTexts(Texts):
     """The label of the button that plays a misconception's run."""
 
-    watch = Text("Watch that rule do harm")
+    watch = Text("Watch that rule cause harm")
 
 
 class Mistakes(Texts):

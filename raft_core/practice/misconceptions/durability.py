@@ -24,7 +24,7 @@ _VOTES_AGAIN: Final = (
 ACKNOWLEDGES_BEFORE_FSYNC: Final = DurabilityMistakes.declare(
     "acknowledges-before-fsync",
     key="early_ack",
-    title="A follower may reply before its disk has the entries",
+    title="A follower may reply before the entries are on disk",
     feedback="New entries and a new term must be on disk before the reply is sent. The leader counts the reply as a "
     "copy that survives a crash (Figure 2).",
     scenario="what-the-disk-must-remember",

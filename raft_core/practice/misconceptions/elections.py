@@ -35,7 +35,7 @@ COMPARES_LAST_TERMS: Final = ElectionMistakes.declare(
     feedback="You compared only the last terms. If they are equal, the longer log is more up to date (§5.4.1).",
     scenario="the-election-restriction",
     variant="compares_last_term_only",
-    caption="These servers compare last terms only. S3 wins with a shorter log, and overwrites a committed entry.",
+    caption="These servers compare last terms only. S3 wins with a shorter log and overwrites a committed entry.",
     script=harm_script(
         f"cluster S1 S2 S3 {BY_HAND} variant=compares_last_term_only\n"
         "server S1 log=1,1 commit=2\nserver S2 log=1,1 commit=1\nserver S3 log=1 commit=1",
@@ -49,12 +49,12 @@ COMPARES_LAST_TERMS: Final = ElectionMistakes.declare(
 IGNORES_LOGS: Final = ElectionMistakes.declare(
     "ignores-logs",
     key="any_log",
-    title="Logs do not matter in an election",
-    feedback="You did not compare the logs. A server refuses a candidate whose log is less up to date than its own "
+    title="Logs don't matter in an election",
+    feedback="You didn't compare the logs. A server refuses a candidate whose log is less up to date than its own "
     "(§5.4.1).",
     scenario="the-election-restriction",
     variant="votes_for_any_log",
-    caption="These servers vote for any log. S3 wins with an empty log, and overwrites a committed entry.",
+    caption="These servers vote for any log. S3 wins with an empty log and overwrites a committed entry.",
     script=harm_script(
         f"cluster S1 S2 S3 {BY_HAND} variant=votes_for_any_log\n"
         "server S1 log=1 commit=1\nserver S2 log=1\nserver S3 term=1",
@@ -77,11 +77,11 @@ ONLY_THE_BEST_WINS: Final = ElectionMistakes.declare(
 HALF_IS_A_MAJORITY: Final = ElectionMistakes.declare(
     "half-is-a-majority",
     key="half",
-    title="Half of the servers are a majority",
-    feedback="You took half of the servers for a majority. A majority is more than half (§5.2).",
+    title="Half of the servers make a majority",
+    feedback="You treated half of the servers as a majority. A majority is more than half (§5.2).",
     scenario="what-another-server-buys",
     variant="half_is_enough",
-    caption="These servers take half for a majority. S1 and S3 each get two votes of four, and both lead term 1.",
+    caption="These servers treat half as a majority. S1 and S3 each get two of four votes, and both lead term 1.",
     script=harm_script(
         f"cluster S1 S2 S3 S4 {BY_HAND} variant=half_is_enough",
         "partition S1 S2 | S3 S4",
@@ -95,7 +95,7 @@ VOTES_TWICE: Final = ElectionMistakes.declare(
     "votes-twice",
     key="twice",
     title="A server can vote for several candidates in one term",
-    feedback="You let a server vote for a second candidate. It has one vote in each term (§5.2).",
+    feedback="You let a server vote for a second candidate. It has only one vote per term (§5.2).",
     scenario="split-votes",
     variant="votes_twice",
     caption="These servers vote more than once. S3 votes for S1 and for S2, and both lead term 1.",
@@ -111,12 +111,12 @@ VOTES_TWICE: Final = ElectionMistakes.declare(
 KEEPS_OLD_VOTE: Final = ElectionMistakes.declare(
     "keeps-old-vote",
     key="old_vote",
-    title="A vote of an earlier term still counts",
-    feedback="You let a vote of an earlier term stand. A server that sees a later term adopts it and clears votedFor "
+    title="A vote from an earlier term still counts",
+    feedback="You kept a vote from an earlier term. A server that sees a later term adopts it and clears votedFor "
     "(§5.1).",
     scenario="an-election",
     variant="keeps_vote_in_new_term",
-    caption="These servers keep their votes. They voted for S1, which is down, so S2 cannot be elected.",
+    caption="These servers keep their votes. They voted for S1, which is down, so S2 can't be elected.",
     script=harm_script(
         f"cluster S1 S2 S3 {BY_HAND} variant=keeps_vote_in_new_term\n"
         "server S1 term=1 voted_for=S1 down\nserver S2 term=1 voted_for=S1\nserver S3 term=1 voted_for=S1",
@@ -136,7 +136,7 @@ REFUSES_REPEATED_REQUEST: Final = ElectionMistakes.declare(
     feedback="You refused a candidate that already has the vote. A repeated request gets the same reply (Figure 2).",
     scenario="an-election",
     variant="refuses_repeated_request",
-    caption="S2 votes for S1, but the reply is lost. S2 refuses the repeated request, and S1 does not win.",
+    caption="S2 votes for S1, but the reply is lost. S2 refuses the repeated request, and S1 doesn't win.",
     script=harm_script(
         f"cluster S1 S2 S3 {BY_HAND} variant=refuses_repeated_request\nserver S3 down",
         "timeout S1; duplicate S1>S2",
@@ -150,7 +150,7 @@ REFUSES_REPEATED_REQUEST: Final = ElectionMistakes.declare(
 GRANTS_OLD_TERM: Final = ElectionMistakes.declare(
     "grants-old-term",
     key="stale",
-    title="The term of a request does not matter",
-    feedback="You granted a request of an earlier term. A server refuses every such request (§5.1).",
+    title="A request's term doesn't matter",
+    feedback="You granted a request from an earlier term. A server refuses every such request (§5.1).",
     scenario="an-election",
 )

@@ -20,9 +20,9 @@ MAJORITY_OF_THE_RUNNING: Final = IdeaMistakes.declare(
 COMMITTED_SURVIVES_ANY_LEADER: Final = IdeaMistakes.declare(
     "committed-survives-any-leader",
     key="appointed",
-    title="An acknowledged write survives whoever leads",
-    feedback="You expected no loss. Only an election protects an acknowledged write. A leader that was not elected "
-    "keeps just what is in its own log.",
+    title="An acknowledged write survives no matter who leads",
+    feedback="You expected no loss. Only an election protects an acknowledged write. A leader that wasn't elected "
+    "keeps only what's in its own log.",
     scenario="the-runbook",
 )
 

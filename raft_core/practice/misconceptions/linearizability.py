@@ -15,7 +15,7 @@ ORDERS_BY_REQUEST: Final = LinearizabilityMistakes.declare(
     "orders-by-request",
     key="request",
     title="Operations take effect in the order of their requests",
-    feedback="You ordered the operations by their requests. An operation may take effect at any moment until its "
+    feedback="You ordered the operations by request time. An operation may take effect at any moment until its "
     "response, so overlapping operations may take effect in either order.",
     scenario=_SCENARIO,
 )
@@ -24,7 +24,7 @@ ORDERS_BY_RESPONSE: Final = LinearizabilityMistakes.declare(
     "orders-by-response",
     key="response",
     title="Operations take effect in the order of their responses",
-    feedback="You ordered the operations by their responses. An operation may take effect at any moment after its "
+    feedback="You ordered the operations by response time. An operation may take effect at any moment after its "
     "request, so overlapping operations may take effect in either order.",
     scenario=_SCENARIO,
 )
@@ -33,8 +33,8 @@ ALLOWS_OLD_VALUES: Final = LinearizabilityMistakes.declare(
     "allows-old-values",
     key="old",
     title="A read may return any value that was once written",
-    feedback="It is not enough that x once had the value. A read must not return a value that was overwritten before "
-    "the read began, whichever client overwrote it.",
+    feedback="It isn't enough that x once had the value. A read must not return a value that was overwritten before "
+    "the read began, no matter which client overwrote it.",
     scenario=_SCENARIO,
 )
 
@@ -51,7 +51,7 @@ TIMEOUT_IS_FAILURE: Final = LinearizabilityMistakes.declare(
     "timeout-is-failure",
     key="failed",
     title="A write that timed out has failed",
-    feedback="A timeout only means that the client does not know the outcome. The entry may still be committed and "
+    feedback="A timeout only means that the client doesn't know the outcome. The entry may still be committed and "
     "read.",
     scenario="a-leader-that-does-not-know",
 )
@@ -60,6 +60,6 @@ TIMEOUT_IS_DEADLINE: Final = LinearizabilityMistakes.declare(
     "timeout-is-deadline",
     key="deadline",
     title="A write that timed out has taken effect by then",
-    feedback="A timeout does not end a write. It may take effect long after the client gave up, or never.",
+    feedback="A timeout doesn't cancel a write. It may take effect long after the client gave up, or never.",
     scenario="a-leader-that-does-not-know",
 )

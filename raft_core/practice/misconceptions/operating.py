@@ -13,7 +13,7 @@ READS_ONLY_THE_CLUSTER: Final = OperatingMistakes.declare(
     "reads-only-the-cluster",
     key="cluster",
     title="If writes are committed, all servers are healthy",
-    feedback="You judged by the leader and the commits alone. A majority hides a faulty server until another one "
+    feedback="You judged only by the leader and the commits. A majority hides a faulty server until another one "
     "fails, so compare the servers with each other.",
     scenario="dials-slow-and-stable",
 )
@@ -31,16 +31,15 @@ BLAMES_THE_LEADER: Final = OperatingMistakes.declare(
     "blames-the-leader",
     key="leader",
     title="The fault is always on the leader",
-    feedback="You blamed the leader. It feels the faults of every server, but the cause is where the abnormal values "
-    "are.",
+    feedback="You blamed the leader. Every server's faults affect it, but the cause is where the abnormal values are.",
     scenario="dials-slow-and-stable",
 )
 
 RESTARTS_FIRST: Final = OperatingMistakes.declare(
     "restarts-first",
     key="restart",
-    title="A restart cures everything",
-    feedback="You restarted. That clears a server's volatile state, but it changes no disk, link or setting.",
+    title="A restart fixes everything",
+    feedback="You restarted. That clears a server's volatile state, but it doesn't change any disk, link or setting.",
     scenario="dials-no-rest",
 )
 

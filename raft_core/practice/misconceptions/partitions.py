@@ -13,7 +13,7 @@ LEADERS_SIDE_COMMITS: Final = PartitionMistakes.declare(
     "leaders-side-commits",
     key="leader",
     title="The leader's side keeps committing",
-    feedback="You chose the leader's side. A leader without a majority can append entries, but it cannot commit them "
+    feedback="You chose the leader's side. A leader without a majority can append entries, but it can't commit them "
     "(§5.3).",
     scenario="both-sides-of-a-cut",
 )
@@ -22,7 +22,7 @@ LARGEST_SIDE_COMMITS: Final = PartitionMistakes.declare(
     "largest-side-commits",
     key="largest",
     title="The largest side keeps committing",
-    feedback="You chose the largest side. It needs running voters that are a majority of the whole cluster (§5.2).",
+    feedback="You chose the largest side. Its running voters must be a majority of the whole cluster (§5.2).",
     scenario="what-another-server-buys",
 )
 
@@ -48,7 +48,7 @@ UNCOMMITTED_IS_LOST: Final = PartitionMistakes.declare(
     "uncommitted-is-lost",
     key="uncommitted",
     title="An uncommitted entry is always lost",
-    feedback="You gave up every uncommitted entry. A leader keeps its whole log, so it commits such an entry if it has "
-    "it (§5.3, §5.4.2).",
+    feedback="You discarded every uncommitted entry. A leader keeps its whole log, so it commits any such entry that "
+    "it has (§5.3, §5.4.2).",
     scenario="log-repair",
 )

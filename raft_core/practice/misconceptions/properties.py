@@ -22,9 +22,9 @@ STUCK_IS_UNSAFE: Final = PropertyMistakes.declare(
 SLOWER_IS_BROKEN: Final = PropertyMistakes.declare(
     "slower-is-broken",
     key="slower_is_broken",
-    title="Whatever costs time breaks progress",
-    feedback="You took a delay for a lack of progress. Progress is broken only if the cluster can stay stuck for "
-    "ever (§5.6).",
+    title="Anything that costs time breaks progress",
+    feedback="You mistook a delay for a lack of progress. Progress is broken only if the cluster can stay stuck "
+    "forever (§5.6).",
     scenario=topics.PROPERTIES,
 )
 
@@ -32,7 +32,7 @@ RARE_IS_HARMLESS: Final = PropertyMistakes.declare(
     "rare-is-harmless",
     key="rare_is_harmless",
     title="A change that usually works breaks nothing",
-    feedback="It is not enough that most runs are fine. Safety must hold in every run, whatever crashes and delays "
-    "it has (Figure 3).",
+    feedback="It isn't enough that most runs are fine. Safety must hold in every run, regardless of crashes and "
+    "delays (Figure 3).",
     scenario=topics.PROPERTIES,
 )

@@ -15,7 +15,7 @@ TRUSTS_OWN_STATE: Final = ReadMistakes.declare(
     "trusts-own-state",
     key="local",
     title="A server's own state is up to date",
-    feedback="A server cannot tell from its own state that it has been cut off. Even a leader may have been replaced "
+    feedback="A server can't tell from its own state that it has been cut off. Even a leader may have been replaced "
     "without knowing it (§8).",
     scenario=_READS,
 )
@@ -33,8 +33,8 @@ MOST_CLOCKS_SUFFICE: Final = ReadMistakes.declare(
     "most-clocks-suffice",
     key="most",
     title="A lease is safe while most clocks are good",
-    feedback="One fast clock is enough. The lease may rest on a bare majority that includes this follower, while the "
-    "other followers are already free to vote (dissertation §6.4.1).",
+    feedback="One fast clock is enough. The lease may depend on a bare majority that includes this follower, while "
+    "the other followers are already free to vote (dissertation §6.4.1).",
     scenario=_CLOCKS,
 )
 
@@ -42,8 +42,8 @@ FEARS_ANY_DRIFT: Final = ReadMistakes.declare(
     "fears-any-drift",
     key="drift",
     title="Any fast clock breaks a lease",
-    feedback="The lease is shorter than the promises, to allow for some drift. A fast clock only matters if its "
-    "promise ends before the lease does (dissertation §6.4.1).",
+    feedback="The lease is shorter than the followers' promises, to allow for some drift. A fast clock only matters "
+    "if that follower's promise ends before the lease does (dissertation §6.4.1).",
     scenario=_CLOCKS,
 )
 
@@ -60,7 +60,7 @@ FEARS_ANY_PAUSE: Final = ReadMistakes.declare(
     "fears-any-pause",
     key="pause",
     title="Any pause breaks a lease",
-    feedback="This pause does not stop the clock. When the leader continues, it sees that its lease has expired.",
+    feedback="This pause doesn't stop the clock. When the leader resumes, it sees that its lease has expired.",
     scenario=_CLOCKS,
 )
 
@@ -76,7 +76,7 @@ READS_BEFORE_OWN_COMMIT: Final = ReadMistakes.declare(
     "reads-before-own-commit",
     key="new",
     title="A new leader knows what is committed",
-    feedback="A new leader has all committed entries, but does not know which they are. Read-index and leases wait "
-    "until it has committed an entry of its own term (§8).",
+    feedback="A new leader has all committed entries, but doesn't know which ones are committed. Read-index and "
+    "leases wait until it has committed an entry from its own term (§8).",
     scenario="before-it-answers",
 )

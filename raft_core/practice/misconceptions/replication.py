@@ -16,7 +16,7 @@ _S2_DIVERGES: Final = "server S1 term=2 log=1,2\nserver S2 term=2 log=1,1\nserve
 OBEYS_OLD_LEADERS: Final = ReplicationMistakes.declare(
     "obeys-old-leaders",
     key="old_leader",
-    title="A leader of an older term is still obeyed",
+    title="A leader from an older term is still obeyed",
     feedback="An AppendEntries from an older term must be refused, even if its entries fit the log. Its sender is no "
     "longer the leader (§5.1).",
     scenario="a-leader-that-does-not-know",
@@ -39,11 +39,11 @@ SKIPS_CONSISTENCY_CHECK: Final = ReplicationMistakes.declare(
     "skips-consistency-check",
     key="no_check",
     title="Entries are appended without a check",
-    feedback="A follower must refuse entries unless it has the entry before them: one at prevLogIndex with prevLogTerm "
+    feedback="A follower must refuse entries unless it has the preceding entry: one at prevLogIndex with prevLogTerm "
     "(§5.3).",
     scenario="log-repair",
     variant="skips_consistency_check",
-    caption="These servers skip the consistency check. S2 misses an entry, and stores the next one at the wrong index.",
+    caption="These servers skip the consistency check. S2 misses an entry and stores the next one at the wrong index.",
     script=harm_script(
         f"{_THREE} variant=skips_consistency_check",
         "timeout S1; settle",
@@ -58,10 +58,10 @@ IGNORES_PREV_LOG_TERM: Final = ReplicationMistakes.declare(
     "ignores-prev-log-term",
     key="index_only",
     title="A log that is long enough matches",
-    feedback="It is not enough that the log reaches prevLogIndex. The entry there must also have prevLogTerm (§5.3).",
+    feedback="It isn't enough that the log reaches prevLogIndex. The entry there must also have prevLogTerm (§5.3).",
     scenario="log-repair",
     variant="checks_index_only",
-    caption="These servers ignore prevLogTerm. S2 keeps a wrong entry at index 2, and applies it when the leader "
+    caption="These servers ignore prevLogTerm. S2 keeps a wrong entry at index 2 and applies it when the leader "
     "commits.",
     script=harm_script(
         f"{_THREE} variant=checks_index_only\n{_S2_DIVERGES}",
@@ -78,11 +78,11 @@ KEEPS_CONFLICTING_ENTRIES: Final = ReplicationMistakes.declare(
     "keeps-conflicting-entries",
     key="conflicts",
     title="A follower never deletes entries",
-    feedback="An entry with the same index as a new one but another term must be deleted, with all that follow it "
-    "(§5.3).",
+    feedback="An entry with the same index as a new one but a different term must be deleted, along with all entries "
+    "after it (§5.3).",
     scenario="log-repair",
     variant="keeps_conflicting_entries",
-    caption="These servers never delete entries. S2 keeps a wrong entry at index 2, and applies it when the leader "
+    caption="These servers never delete entries. S2 keeps a wrong entry at index 2 and applies it when the leader "
     "commits.",
     script=harm_script(
         f"{_THREE} variant=keeps_conflicting_entries\n{_S2_DIVERGES}",
@@ -143,11 +143,11 @@ LOWERS_COMMIT_INDEX: Final = ReplicationMistakes.declare(
     "lowers-commit-index",
     key="commit_back",
     title="commitIndex can decrease",
-    feedback="commitIndex never decreases while a server runs. A late message or a new leader may know less (Figure "
-    "2).",
+    feedback="commitIndex never decreases while a server is running. A late message or a new leader may know less "
+    "(Figure 2).",
     scenario="the-path-of-one-write",
     variant="commit_goes_back",
-    caption="These servers let commitIndex decrease. The new leader knows less than S1, which takes back a commitment.",
+    caption="These servers let commitIndex decrease. The new leader knows less than S1, so S1 uncommits an entry.",
     script=harm_script(
         f"{_THREE} noop=off variant=commit_goes_back\n"
         "server S1 log=1,1 commit=2\nserver S2 log=1,1 commit=1\nserver S3 log=1,1 commit=1",
@@ -165,8 +165,8 @@ ACKNOWLEDGES_WHOLE_LOG: Final = ReplicationMistakes.declare(
     "come from another leader (§5.3).",
     scenario="log-repair",
     variant="acks_whole_log",
-    caption="These servers acknowledge their whole log. S1 counts an old entry of S2 as its own, and commits a write "
-    "that no follower has.",
+    caption="These servers acknowledge their whole log. S1 counts one of S2's old entries as a copy of its own, and "
+    "commits a write that no follower has.",
     script=harm_script(
         f"{_THREE} noop=off variant=acks_whole_log\nserver S1 log=1\nserver S2 log=1,1\nserver S3 log=1",
         "timeout S1; drop S1>S2",
@@ -218,13 +218,13 @@ LOWERS_MATCH_INDEX: Final = ReplicationMistakes.declare(
 COUNTS_OLD_ACKNOWLEDGEMENTS: Final = ReplicationMistakes.declare(
     "counts-old-acknowledgements",
     key="old_acks",
-    title="Acknowledgements from older terms count",
+    title="Acknowledgments from older terms count",
     feedback="A leader ignores replies from older terms. They describe entries that may have been replaced since "
     "(§5.1).",
     scenario="a-leader-that-does-not-know",
     variant="believes_old_acks",
-    caption="These leaders count old replies. S2 acknowledges an entry of term 1. When the reply arrives in term 3, "
-    "S1 commits another entry, which only two of five servers have.",
+    caption="These leaders count old replies. S2 acknowledges an entry from term 1. When the reply arrives in term 3, "
+    "S1 commits a different entry, which only two of five servers have.",
     script=harm_script(
         f"cluster S1 S2 S3 S4 S5 {BY_HAND} noop=off variant=believes_old_acks",
         "timeout S1; settle; partition S1 S2 | S3 S4 S5",

@@ -46,8 +46,8 @@ DROPS_MATCHING_SUFFIX: Final = SnapshotMistakes.declare(
     "acknowledged them (Figure 13).",
     scenario=topics.SNAPSHOTS,
     variant="snapshot_drops_suffix",
-    caption="These servers discard their whole log. S3 loses an entry that it has acknowledged, and helps to elect "
-    "a leader that lacks it.",
+    caption="These servers discard their whole log. S3 loses an entry that it has acknowledged, and helps elect a "
+    "leader that lacks it.",
     script=harm_script(
         f"cluster S1 S2 S3 {BY_HAND} variant=snapshot_drops_suffix\n"
         "server S1 term=3 log=1,1,2,2,3,3,3 commit=2\n"
@@ -74,11 +74,11 @@ KEEPS_CONFLICTING_SUFFIX: Final = SnapshotMistakes.declare(
     "keeps-conflicting-suffix",
     key="keeps_conflicting_suffix",
     title="A snapshot replaces only the entries that it covers",
-    feedback="If the follower's entry at lastIncludedIndex has another term, everything after it comes from the same "
-    "lost history, and must go too (Figure 13).",
+    feedback="If the follower's entry at lastIncludedIndex has a different term, everything after it comes from the "
+    "same lost history, and must go too (Figure 13).",
     scenario=topics.SNAPSHOTS,
     variant="snapshot_keeps_conflict",
-    caption="These servers keep their later entries. S3 ends with entries of term 2 after a snapshot of term 3.",
+    caption="These servers keep their later entries. S3 ends with entries from term 2 after a snapshot of term 3.",
     script=harm_script(
         f"cluster S1 S2 S3 {BY_HAND} variant=snapshot_keeps_conflict\n"
         "server S1 term=3 snapshot=5@3 log=3 commit=6\n"
@@ -95,11 +95,11 @@ INSTALLS_OLD_SNAPSHOT: Final = SnapshotMistakes.declare(
     "installs-old-snapshot",
     key="installs_old_snapshot",
     title="Every snapshot that arrives is installed",
-    feedback="A late or repeated snapshot may cover less than the follower has applied. Installing it would take the "
-    "state machine back, so the follower only acknowledges it (§7).",
+    feedback="A late or repeated snapshot may cover less than the follower has applied. Installing it would roll back "
+    "the state machine, so the follower only acknowledges it (§7).",
     scenario=topics.SNAPSHOTS,
     variant="installs_old_snapshot",
-    caption="These servers install every snapshot. A duplicate arrives late, and S3 takes back what it has committed.",
+    caption="These servers install every snapshot. A duplicate arrives late, and S3 rolls back what it has committed.",
     script=harm_script(
         f"cluster S1 S2 S3 {BY_HAND} variant=installs_old_snapshot\n"
         "server S1 term=1 snapshot=2@1 log=1 commit=3\n"

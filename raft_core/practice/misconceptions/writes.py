@@ -24,12 +24,12 @@ WAITS_FOR_OWN_DISK: Final = WriteMistakes.declare(
 COUNTS_OWN_MEMORY: Final = WriteMistakes.declare(
     "counts-own-memory",
     key="own_memory",
-    title="The leader counts itself before its disk has the entry",
+    title="The leader counts itself before the entry is on disk",
     feedback="You counted the leader from the start. It counts only once its own disk has the entry (diss. 10.2.1).",
     scenario=_SCENARIO,
     variant="counts_itself_before_fsync",
     caption="This leader counts the entry in its memory. The client is told OK, S1 loses the entry in a crash, and "
-    "helps to elect a leader that lacks it.",
+    "helps elect a leader that lacks it.",
     script=harm_script(
         f"cluster S1 S2 S3 {BY_HAND} noop=off variant=counts_itself_before_fsync",
         "timeout S1; settle",
@@ -47,7 +47,8 @@ CRASH_DISCARDS: Final = WriteMistakes.declare(
     "crash-discards-uncommitted",
     key="discarded",
     title="A crash discards every uncommitted entry",
-    feedback="You took an entry beyond commitIndex for lost. A new leader keeps and replicates its whole log (§5.3).",
+    feedback="You assumed that an entry past commitIndex is lost. A new leader keeps and replicates its whole log "
+    "(§5.3).",
     scenario=_SCENARIO,
 )
 
@@ -55,8 +56,8 @@ ONLY_COMMITTED_IS_SAFE: Final = WriteMistakes.declare(
     "only-committed-is-safe",
     key="only_committed",
     title="A write is safe only once the leader knows that it is committed",
-    feedback="You waited for the leader's commitIndex. An entry of the latest term is committed as soon as a majority "
-    "has stored it, even if no server knows that yet (§5.3).",
+    feedback="You waited for the leader's commitIndex. An entry from the latest term is committed as soon as a "
+    "majority has stored it, even if no server knows that yet (§5.3).",
     scenario="the-election-restriction",
 )
 

@@ -65,7 +65,7 @@ class Outages(Texts):
     cause_label = Text("What is the cause?")
     servers_label = Text("Faulty, if any:")
     action_label = Text("What do you do?")
-    marking = Text("Accept these diagnoses: {diagnoses}. Accept every action that ends the complaint for good.")
+    marking = Text("Accept these diagnoses: {diagnoses}. Accept every action that fixes the complaint for good.")
     timeouts = Text("Election timeout: {low} to {high}")
     heartbeat = Text("Heartbeat: every {time}")
     snapshots = Text("Snapshot: every {count:entry|entries}, keeping {kept}")
@@ -75,24 +75,24 @@ class Outages(Texts):
     also_right = Text("Your diagnosis describes this fault too.")
     faulty_are = Text("The cause is right, but the fault is on {servers}.")
     none_faulty = Text("The cause is right, but no particular server is at fault.")
-    cured = Text("Your action cured the cluster.")
-    cured_anyway = Text("Your action cured the cluster, although your diagnosis was wrong.")
+    cured = Text("Your action fixed the cluster.")
+    cured_anyway = Text("Your action fixed the cluster, even though your diagnosis was wrong.")
     left_over = Text("Users no longer notice the fault, but it still needs a repair. {symptom}")
-    one_fewer = Text("The cluster now has one member fewer, so add a new one soon.")
-    not_cured = Text("Your action did not cure the cluster. {symptom}")
-    untreated = Text("Without an action, the problem remains. {symptom}")
-    needless = Text("The cluster needed nothing, and every change is a risk.")
+    one_fewer = Text("The cluster now has one fewer member, so add a new one soon.")
+    not_cured = Text("Your action didn't fix the cluster. {symptom}")
+    untreated = Text("If you do nothing, the problem remains. {symptom}")
+    needless = Text("The cluster didn't need a fix, and every change is a risk.")
     watch_yours = Text("Watch it on the stage")
     watch_cure = Text("Watch a cure")
     caption = Text("The run starts just before the fault. The Metrics tab has its charts.")
     caption_healthy = Text("The run has no fault. The Metrics tab has its charts.")
 
-    hint_look = Text("The left part of each chart shows the healthy cluster. Find the lines that leave their level.")
+    hint_look = Text("The left part of each chart shows the healthy cluster. Find the lines that change.")
     hint_rule = Text(
-        "If one server stands out, look at its role, its disk and its sends. If all change alike, look at the network "
-        "and the settings. Elections and lag are effects, so look for what causes them."
+        "If one server stands out, look at its role, its disk and its sends. If all servers change the same way, look "
+        "at the network and the settings. Elections and lag are effects, so look for what causes them."
     )
-    hint_step = Text("Start from this symptom, and look for a chart that explains it. {symptom}")
+    hint_step = Text("Start from this symptom and look for a chart that explains it. {symptom}")
     hint_healthy = Text("Commits are fast, and the leader is stable. Now check whether any one server has changed.")
 
 

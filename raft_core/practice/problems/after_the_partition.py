@@ -35,7 +35,7 @@ class AfterThePartitionTexts(Texts):
     title = Text("After the partition")
     summary = Text("Say which side of a partition commits, and which entries survive the heal.")
     level_1 = Text("Two sides and some crashed servers: find the majority, if there is one.")
-    level_2 = Text("Even sizes, a crashed server, and entries that are not committed yet.")
+    level_2 = Text("Even sizes, a crashed server, and entries that aren't committed yet.")
     level_3 = Text("Three sides, and learners.")
     leader = Text("leader")
     candidate = Text("candidate")
@@ -50,19 +50,19 @@ class AfterThePartitionTexts(Texts):
     no_side = Text("No side")
     needed_label = Text("How many servers, including the leader, must store a new entry to commit it?")
     rule = Text("The cluster has {size} voters, so an election and a commit each need {needed} of them.")
-    crashed_counts = Text("{server} has crashed, but it is still one of the {size}.")
-    learners_do_not = Text("Learners do not count.")
-    keeps_leading = Text("The side of {servers} has {count} running voters, so {leader} keeps committing.")
-    elects = Text("The side of {servers} has {count} running voters, so it can elect a leader and commit.")
+    crashed_counts = Text("{server} has crashed, but it's still one of the {size}.")
+    learners_do_not = Text("Learners don't count.")
+    keeps_leading = Text("The side with {servers} has {count} running voters, so {leader} keeps committing.")
+    elects = Text("The side with {servers} has {count} running voters, so it can elect a leader and commit.")
     only_appends = Text(
-        "The side of {servers} has only {count:running voter|running voters}. {leader} can append entries there, but "
-        "cannot commit them."
+        "The side with {servers} has only {count:running voter|running voters}. {leader} can append entries there, but "
+        "can't commit them."
     )
     cannot_elect = Text(
-        "The side of {servers} has only {count:running voter|running voters}, so it cannot elect a leader."
+        "The side with {servers} has only {count:running voter|running voters}, so it can't elect a leader."
     )
     watch_sides = Text("Watch each side try")
-    sides_caption = Text("Each side in turn tries to commit a write. Only the side of {servers} succeeds.")
+    sides_caption = Text("Each side in turn tries to commit a write. Only the side with {servers} succeeds.")
     stuck_caption = Text("Each side in turn tries to commit a write. None has a majority.")
 
     fates_question = Text(
@@ -75,43 +75,43 @@ class AfterThePartitionTexts(Texts):
     lost = Text("Must be lost")
     is_committed = Text("{entry} is committed, so every future leader has it.")
     is_guarded = Text(
-        "{entry} must survive, although no commitIndex has reached it. Every majority includes one of {servers}, which "
-        "refuse every candidate that lacks it."
+        "{entry} must survive, even though no commitIndex has reached it. Every majority includes one of {servers}, "
+        "which refuse every candidate that lacks it."
     )
-    is_replaced = Text("{entry} must be lost. Every future leader has an entry of term {term} at that index.")
+    is_replaced = Text("{entry} must be lost. Every future leader has an entry from term {term} at that index.")
     follows_replaced = Text(
-        "{entry} must be lost. Every future leader has entry {index} of term {term}, and overwrites the conflicting "
-        "entry and all that follow it."
+        "{entry} must be lost. Every future leader has entry {index} from term {term} and overwrites the conflicting "
+        "entry and everything after it."
     )
     is_open = Text(
-        "{entry} is not committed. It survives if {keeper} leads and replicates it. But {rival} lacks it, and can win "
-        "with the votes of {voters}."
+        "{entry} isn't committed. It survives if {keeper} becomes leader and replicates it. But {rival} lacks it and "
+        "can win with votes from {voters}."
     )
     mark_survives = Text("must survive")
     mark_depends = Text("depends on the next leader")
     mark_lost = Text("must be lost")
-    watch_kept = Text("Watch entry {index} of term {term} survive")
-    watch_lost = Text("Watch entry {index} of term {term} get lost")
-    kept_caption = Text("The partition heals, and {server} leads. Entry {index} of term {term} ends up in every log.")
-    lost_caption = Text("The partition heals, and {server} leads. Entry {index} of term {term} ends up in no log.")
+    watch_kept = Text("Watch entry {index} from term {term} survive")
+    watch_lost = Text("Watch entry {index} from term {term} get lost")
+    kept_caption = Text("The partition heals, and {server} leads. Entry {index} from term {term} ends up in every log.")
+    lost_caption = Text("The partition heals, and {server} leads. No log keeps entry {index} from term {term}.")
 
     hint_sides_look = Text(
-        "Look at the roles, not at the logs. Count all voters of the cluster, and then the running voters of each side."
+        "Look at the roles, not at the logs. Count all voters in the cluster, and then the running voters on each side."
     )
     hint_sides_rule = Text(
-        "An election and a commit each need more than half of all voters. A crashed voter still counts towards their "
-        "number, and a learner does not (§5.2)."
+        "An election and a commit each need more than half of all voters. A crashed voter still counts toward the "
+        "total, and a learner doesn't (§5.2)."
     )
     hint_fates_look = Text(
         "For each entry, look at who has it. Then look at the last entries, which decide who can be elected after "
         "the heal."
     )
     hint_fates_rule = Text(
-        "An entry survives if every server that can win has it. It is lost if all of them have a conflicting entry. "
+        "An entry survives if every server that can win has it. It's lost if all of them have a conflicting entry. "
         "Otherwise its fate depends on who wins (§5.4)."
     )
     hint_fates_step = Text(
-        "{servers} can win the next election. Check for each entry whether all, some or none of them have it."
+        "{servers} can win the next election. For each entry, check whether all, some or none of them have it."
     )
     can_win = Text("can win")
 

@@ -33,10 +33,10 @@ class BeTheServerTexts(Texts):
     """The texts of `be-the-server`."""
 
     title = Text("Be the server")
-    summary = Text("Play one server of a real run: update its state, write to disk, and reply.")
+    summary = Text("Play one server in a real run: update its state, write to disk, and reply.")
     level_1 = Text("A follower answers candidates and leaders.")
     level_2 = Text("Messages arrive late, twice or out of order, and you crash.")
-    level_3 = Text("Stand for election, lead, and step down.")
+    level_3 = Text("Start an election, lead, and step down.")
 
     question = Text("You are {server}, one of {count} servers. {task}")
     after_write = Text("A client has sent you {count:command|commands}, which you appended and sent on. {task}")
@@ -68,14 +68,14 @@ class BeTheServerTexts(Texts):
 
     term_rule = Text("currentTerm changes only when you start an election or see a later term (§5.1).")
     role_rule = Text(
-        "A candidate leads once a majority has voted for it in its term. It becomes a follower if it hears from the "
-        "leader of that term, and so does any server that sees a later term (§5.2)."
+        "A candidate becomes leader once a majority has voted for it in its term. It becomes a follower if it hears "
+        "from the leader of that term, and so does any server that sees a later term (§5.2)."
     )
     vote_rule = Text("votedFor changes only when you cast a vote, or when a new term clears it (§5.2).")
     log_rule = Text("Your log changes only when you accept an AppendEntries (§5.3).")
     commit_rule = Text(
-        "commitIndex advances only when you accept an AppendEntries, or as the leader when a majority has an entry of "
-        "your term (§5.3, §5.4.2)."
+        "commitIndex advances only when you accept an AppendEntries, or as the leader when a majority has an entry "
+        "from your term (§5.3, §5.4.2)."
     )
     commit_limit = Text(
         "commitIndex follows leaderCommit only up to index {index}, where this request ends, and it never decreases "
@@ -83,7 +83,7 @@ class BeTheServerTexts(Texts):
     )
     votes_rule = Text("A candidate counts each server once, and only votes that were granted in its term (§5.2).")
     match_rule = Text("matchIndex starts at 0 after an election, and only a successful reply raises it (§5.3).")
-    reply_rule = Text("A reply carries your currentTerm, so that an outdated sender learns of it (§5.1).")
+    reply_rule = Text("A reply carries your currentTerm, so that an outdated sender learns about it (§5.1).")
     send_rule = Text("Only a candidate sends RequestVote. A new leader announces itself with AppendEntries (§5.2).")
     disk_rule = Text(
         "Changes to currentTerm, votedFor and the log must be on disk before anyone relies on them (Figure 2)."
@@ -106,25 +106,26 @@ class BeTheServerTexts(Texts):
     run_caption = Text("You played {server}. This is what the other servers did in the meantime.")
 
     hint_look = Text("Compare the term of the message with your currentTerm before you look at anything else.")
-    hint_local = Text("No message is involved. Go through your card row by row, and ask what this event changes.")
+    hint_local = Text("No message is involved. Go through your card row by row and ask what this event changes.")
     hint_vote = Text(
-        "Grant your vote if the term is current, you have not voted for someone else in it, and the candidate's log "
-        "is at least as up to date as yours (Figure 2)."
+        "Grant your vote if the term is current, you haven't voted for someone else in it, and the candidate's log is "
+        "at least as up to date as yours (Figure 2)."
     )
     hint_append = Text(
         "Accept if the term is current and your entry at prevLogIndex has prevLogTerm. Delete entries only if they "
-        "conflict, append what you lack, and follow leaderCommit as far as this request reaches (Figure 2)."
+        "conflict, append what you lack, and follow leaderCommit up to this request's last entry (Figure 2)."
     )
     hint_acknowledgement = Text(
-        "A success raises matchIndex to the last entry of its request. Then commit the highest entry of your own "
+        "A success raises matchIndex to the last entry of its request. Then commit the highest entry from your own "
         "term that a majority has (Figure 2)."
     )
-    hint_earlier = Text("Term {theirs} is earlier than your term {own}, so your state does not change.")
-    hint_same = Text("The message is of your own term {own}, so currentTerm stays. Now apply the rule.")
+    hint_earlier = Text("Term {theirs} is earlier than your term {own}, so your state doesn't change.")
+    hint_same = Text("The message is from your own term, {own}, so currentTerm doesn't change. Now apply the rule.")
     hint_later = Text(
-        "Term {theirs} is later than your term {own}. Adopt it, clear votedFor and be a follower. Then apply the rule."
+        "Term {theirs} is later than your term {own}. Adopt it, clear votedFor and become a follower. Then apply the "
+        "rule."
     )
-    hint_timeout = Text("Raise currentTerm to {term}, and become a candidate.")
+    hint_timeout = Text("Increment currentTerm to {term} and become a candidate.")
     hint_restart = Text("Start with the role: every server restarts as a follower.")
 
 

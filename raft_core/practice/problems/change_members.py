@@ -55,11 +55,11 @@ class ChangeMembersTexts(Texts):
     refused = Text("refused")
     no_leader = Text("no leader")
 
-    works = Text("After every step, the leader and the running voters that have the log are a majority.")
+    works = Text("After every step, the leader and the running voters that have the log form a majority.")
     joint_works = Text("During the joint change, that holds for the old voters and for the new voters separately.")
     is_refused = Text("Step {number} is refused: {reason}.")
     steps_down = Text(
-        "Step {number} removes the leader. It steps down when the change is committed, and nobody leads until an "
+        "Step {number} removes the leader. It steps down when the change is committed, and there's no leader until an "
         "election timer expires."
     )
     stalls = Text(
@@ -70,7 +70,7 @@ class ChangeMembersTexts(Texts):
         "Step {number} starts joint consensus. A commit then needs a majority of the old voters, and also {needed} of "
         "the new voters {voters}. Of those, only {ready} can acknowledge."
     )
-    misses_goal = Text("The cluster stays available, but it ends with the voters {voters} instead of {goal}.")
+    misses_goal = Text("The cluster stays available, but it ends up with the voters {voters} instead of {goal}.")
     leaves_learners = Text("The plan leaves {servers} in the cluster without a vote.")
     others_work = Text("The answer above is one plan that works; there may be others.")
     marking = Text(
@@ -85,15 +85,15 @@ class ChangeMembersTexts(Texts):
         "Each change is committed before a new server receives the log. At the end, the voters {voters} commit a write."
     )
     refused_caption = Text("Your plan runs as far as step {number}, which the leader refuses.")
-    steps_down_caption = Text("The leader commits its own removal and steps down. Nobody leads.")
+    steps_down_caption = Text("The leader commits its own removal and steps down. There's no leader.")
     stalls_caption = Text(
-        "The leader appends the change and a write, and can commit neither. Messages to new servers are held back, "
-        "as if the log were long."
+        "The leader appends the change and a write, but can't commit either one. Messages to new servers are held "
+        "back, as if the log were long."
     )
 
-    hint_look = Text("After each step, count the voters, and those of them that run and already have the log.")
+    hint_look = Text("After each step, count the voters, then the ones that are running and already have the log.")
     hint_rule = Text(
-        "Those must be more than half of the voters. A new voter counts towards the size at once, but cannot "
+        "Those must be more than half of the voters. A new voter counts toward the size immediately, but can't "
         "acknowledge until the next step. If that leaves no majority, add it as a learner first, or remove a voter "
         "that is down (diss. 4.2.1)."
     )

@@ -57,25 +57,25 @@ class ChooseAReadTexts(Texts):
     follower = Text("Follower read: {server} gets a read index from S1, without leases")
     log = Text("Read through the log")
     local_is_stale = Text("If {server} is cut off, it misses new writes, and a local read returns a stale value.")
-    local_suffices = Text("Stale values are allowed, so {server} needs no messages: 0 ms.")
-    not_there = Text("S1 would answer that read, but {server} must.")
-    slower = Text("That is safe, but it takes {ms} ms, and there is a faster way.")
-    never_answers = Text("That read waits for S1 to commit an entry of its own term, and nobody appends one.")
+    local_suffices = Text("Stale values are allowed, so {server} doesn't need any messages: 0 ms.")
+    not_there = Text("S1 would answer that read, but the answer must come from {server}.")
+    slower = Text("That's safe, but it takes {ms} ms, and there is a faster way.")
+    never_answers = Text("That read waits for S1 to commit an entry from its own term, and nobody appends one.")
     lease_breaks = Text(
-        "In real time, S1's lease can last {lease} s, but {server}'s promise only {promise} s. "
-        "{server} can be elected and commit a write while S1 still answers reads."
+        "In real time, S1's lease can last {lease} s, but {server}'s promise lasts only {promise} s. {server} can be "
+        "elected and commit a write while S1 still answers reads."
     )
     lease_holds = Text(
         "In real time, S1's lease lasts {lease} s, and the shortest promise, {server}'s, lasts {promise} s. "
         "So nobody can be elected during the lease."
     )
-    is_early = Text("{server}'s promise lasts {promise} s in real time, less than the {lease} s of the lease.")
-    is_not_early = Text("{server}'s promise lasts {promise} s in real time, more than the {lease} s of the lease.")
-    lease_cost = Text("A lease read needs no messages: 0 ms.")
-    index_cost = Text("Read-index needs no clocks. It waits until a majority has answered a heartbeat: {ms} ms.")
+    is_early = Text("{server}'s promise lasts {promise} s in real time, less than the lease's {lease} s.")
+    is_not_early = Text("{server}'s promise lasts {promise} s in real time, more than the lease's {lease} s.")
+    lease_cost = Text("A lease read doesn't need any messages: 0 ms.")
+    index_cost = Text("Read-index doesn't rely on clocks. It waits until a majority has answered a heartbeat: {ms} ms.")
     follower_cost = Text(
-        "{server} asks S1 for a read index ({trip} ms there and back), "
-        "and S1 waits until a majority has answered a heartbeat ({majority} ms): {ms} ms."
+        "{server} asks S1 for a read index ({trip} ms round trip), and S1 waits until a majority has answered a "
+        "heartbeat ({majority} ms): {ms} ms."
     )
     log_cost = Text(
         "Only the read's own entry lets S1 commit in its term. "
@@ -86,24 +86,26 @@ class ChooseAReadTexts(Texts):
     watch_wait = Text("Watch the read wait")
     watch_right = Text("Watch the right way")
     lease_caption = Text(
-        "S1's lease rests on a bare majority that includes {server}. Then S1 is cut off, "
-        "{server} is elected and commits x = 2, and S1 still answers 1."
+        "S1's lease depends on a bare majority that includes {server}. Then S1 is cut off, {server} is elected and "
+        "commits x = 2, and S1 still answers 1."
     )
-    holds_caption = Text("S1 is cut off, and {server} campaigns as early as it may. By then, S1's lease has expired.")
+    holds_caption = Text(
+        "S1 is cut off, and {server} starts an election as early as allowed. By then, S1's lease has expired."
+    )
     local_caption = Text("{server} is cut off. The others commit x = 2, and {server} still answers 1.")
-    wait_caption = Text("S1 has committed nothing in its term, so the read times out.")
-    right_caption = Text("The client reads x from {server}, and has the answer after {ms} ms.")
+    wait_caption = Text("S1 hasn't committed anything in its term, so the read times out.")
+    right_caption = Text("The client reads x from {server} and gets the answer after {ms} ms.")
 
     hint_look = Text(
-        "First read who must answer, and whether S1 has committed in its term. Then look at the rate of each clock."
+        "First check who must answer, and whether S1 has committed in its term. Then look at the rate of each clock."
     )
     hint_rule = Text(
         "A lease is safe only if every promise outlasts it in real time, which is the time on a clock divided by its "
         "rate. Read-index waits for a majority's round trip instead. Both need a commit in the leader's term (diss. "
         "6.4)."
     )
-    hint_lease = Text("In real time, S1's lease can last {lease} s. Compute each promise in the same way, and compare.")
-    hint_follower = Text("{server} must answer, so only two ways remain. Decide whether its own state is good enough.")
+    hint_lease = Text("In real time, S1's lease can last {lease} s. Compute each promise in the same way and compare.")
+    hint_follower = Text("{server} must answer, which leaves two options. Decide whether its own state is good enough.")
 
 
 _COMMON: Final = (TRUSTS_OWN_STATE, READS_NEED_THE_LOG)

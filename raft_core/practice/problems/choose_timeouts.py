@@ -60,7 +60,7 @@ class ChooseTimeoutsTexts(Texts):
         "{fastest} ms if a slow one follows a fast one: {ms} ms."
     )
     election = Text("An election takes two disk writes and two messages: 2 × {disk} + 2 × {slowest} = {ms} ms.")
-    lower = Text("A timeout must be longer than both, so longer than {ms} ms.")
+    lower = Text("A timeout must be longer than both, so it must exceed {ms} ms.")
     upper = Text(
         "The last heartbeat can arrive {slowest} ms after the crash and restart the timer. That leaves "
         "{deadline} − {slowest} = {ms} ms."
@@ -68,21 +68,21 @@ class ChooseTimeoutsTexts(Texts):
     narrow = Text("Your limit of {ms} ms meets the requirements, but the range can be wider.")
     holds = Text("Suppose that you draw each timeout at random from your range, and the leader crashes.")
     holds_why = Text(
-        "The two others may time out together and split the vote any number of times. Each round has a chance "
-        "to succeed, so one does with probability 1."
+        "The other two may time out together and split the vote any number of times. Each round has a chance of "
+        "succeeding, so one eventually does, with probability 1."
     )
     late = Text(
         "Suppose that you draw each timeout at random from your range, but the network meets these bounds only "
         "from some unknown day on."
     )
     late_why = Text(
-        "Until that day, any election may fail. Afterwards each round has a chance to succeed. This is partial "
-        "synchrony, which Raft needs for progress only."
+        "Until that day, any election may fail. Afterward each round has a chance of succeeding. This is partial "
+        "synchrony, which Raft needs only for progress."
     )
     unbounded = Text("Suppose that the table is wrong, and messages can be delayed for any time.")
     unbounded_why = Text(
-        "Every vote may arrive just after its candidate has timed out, for ever. No algorithm rules this out "
-        "with certainty (FLP), but late messages never break safety."
+        "Every vote may arrive just after its candidate has timed out, forever. No algorithm rules this out with "
+        "certainty (FLP), but late messages never break safety."
     )
     equal = Text("Suppose that all servers always use the same timeout from your range.")
     equal_why = Text(
@@ -90,7 +90,7 @@ class ChooseTimeoutsTexts(Texts):
         "every term. Nothing unsafe happens."
     )
     majority = Text("Suppose that two of the three servers crash for good.")
-    majority_why = Text("One server is no majority, so it never wins. It also never commits anything wrong.")
+    majority_why = Text("One server isn't a majority, so it never wins. It also never commits anything wrong.")
     lying = Text("Suppose that the disks are fast only because they confirm writes which a crash can still lose.")
     lying_why = Text("A server can then forget a vote or an acknowledged entry. No timeout makes up for that.")
     staggered = Text(
@@ -98,8 +98,8 @@ class ChooseTimeoutsTexts(Texts):
         "always uses a timeout from your range, and the other one twice that timeout."
     )
     staggered_why = Text(
-        "They may split the vote once. Then one times out a whole timeout before the other, which is longer than an "
-        "election, so it wins. This needs the bounds on delays and exact clocks, which Raft does not assume."
+        "They may split the vote once. Then one times out a whole timeout before the other. That's longer than an "
+        "election takes, so it wins. This requires bounded delays and exact clocks, which Raft doesn't assume."
     )
     watch_silence = Text("Watch the longest silence")
     silence_caption = Text(
@@ -111,17 +111,17 @@ class ChooseTimeoutsTexts(Texts):
     crash_caption = Text("The timeout is {ms} ms. S1 sends a slow heartbeat and crashes. The run ends at the deadline.")
     watch_event = Text("Watch what can happen then")
     hint_look = Text(
-        "Each requirement has one worst case. Draw a timeline for a follower, and mark when heartbeats are sent and "
+        "Each requirement has one worst case. Draw a timeline for a follower and mark when heartbeats are sent and "
         "when they arrive."
     )
     hint_rule = Text(
-        "A timer restarts when a heartbeat arrives, not when it is sent. So the timeout must exceed the longest "
-        "gap between arrivals, and the longest election. For the guarantee, ask which assumption fails: progress "
-        "needs timing and a majority (§5.6), and safety needs servers that remember what they wrote (Figure 2)."
+        "A timer restarts when a heartbeat arrives, not when it's sent. So the timeout must exceed the longest gap "
+        "between arrivals, and the longest election. For the guarantee, ask which assumption fails: progress needs "
+        "timing and a majority (§5.6), and safety needs servers that remember what they wrote (Figure 2)."
     )
     hint_step = Text(
-        "Let a heartbeat be sent at 0 ms and arrive at {fastest} ms. The next one that arrives may be sent as "
-        "late as {sent} ms. When does it arrive at the latest?"
+        "Suppose a heartbeat is sent at 0 ms and arrives at {fastest} ms. The next one that arrives may be sent as "
+        "late as {sent} ms. What's the latest it can arrive?"
     )
     hint_election = Text(
         "The longest silence is {silence} ms. Compare it with the slowest election: a write of {disk} ms and a message "

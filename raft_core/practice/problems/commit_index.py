@@ -59,8 +59,8 @@ class CommitIndexTexts(Texts):
 
     title = Text("How far is it committed?")
     summary = Text("Move a leader's commitIndex, given what its followers have acknowledged.")
-    level_1 = Text("Entries of the leader's own term: find the majority.")
-    level_2 = Text("A new leader with entries of earlier terms.")
+    level_1 = Text("Entries from the leader's own term: find the majority.")
+    level_2 = Text("A new leader with entries from earlier terms.")
     level_3 = Text("Learners, joint configurations, and a leader that has been replaced.")
     question = Text(
         "{leader} leads term {term}, and its commitIndex was {commit}. "
@@ -89,31 +89,31 @@ class CommitIndexTexts(Texts):
     old_voters = Text("old voters")
     new_voters = Text("new voters")
     count = Text("The leader knows that entry {index} is on {count} of the {size} {group}: {servers}.")
-    committed = Text("Entry {index} is of the leader's own term, so it is committed with all entries before it.")
+    committed = Text("Entry {index} is from the leader's own term, so it's committed along with all entries before it.")
     still_safe = Text(
-        "This is safe although {successor} has been elected. One of its voters had the entry, so it has the entry too."
+        "This is safe even though {successor} was elected. One of its voters had the entry, so {successor} has it too."
     )
     unchanged = Text("commitIndex stays {index}.")
-    no_majority = Text("That is no majority, so commitIndex does not reach {index}.")
+    no_majority = Text("That isn't a majority, so commitIndex doesn't reach {index}.")
     not_known = Text(
-        "The logs show that entry {index} is committed. But {leader} does not know that until more replies arrive, so "
+        "The logs show that entry {index} is committed. But {leader} doesn't know that until more replies arrive, so "
         "its commitIndex is {commit}."
     )
     old_term = Text(
-        "Entry {index} is on a majority, but it is of term {term}, not {current}. "
-        "It is committed only when an entry of term {current} is on a majority."
+        "Entry {index} is on a majority, but it's from term {term}, not {current}. It's committed only when an entry "
+        "from term {current} is on a majority."
     )
     counted = Text("counted")
     watch = Text("Watch the replies arrive")
     caption = Text("{leader} counts each reply as it arrives. Its commitIndex ends at {index}.")
 
     hint_look = Text(
-        "Read the matchIndex values and the roles, not the followers' logs. The leader itself has every entry of its "
+        "Read the matchIndex values and the roles, not the followers' logs. The leader itself has every entry in its "
         "log."
     )
     hint_rule = Text(
-        "The leader commits the highest index that a majority of the voters has, if that entry is of its own term. "
-        "Learners do not count, and a joint configuration needs a majority of each group (§5.4.2, §6)."
+        "The leader commits the highest index that a majority of the voters has, if that entry is from its own term. "
+        "Learners don't count, and a joint configuration needs a majority of each group (§5.4.2, §6)."
     )
     hint_step = Text("Start at the end of the leader's log, and go back until there is a majority. {count}")
     has_it = Text("has it")

@@ -54,33 +54,32 @@ class CouldThisHappenTexts(Texts):
     sent = Text("In term {term}, {leader} appends nothing, but replicates to {followers}.")
     up_to = Text("{servers} up to index {index}")
     elected = Text(
-        "The first entry of term {term} is at index {first}. "
-        "A leader only appends, so its log ended at index {index} when it was elected."
+        "The first entry from term {term} is at index {first}. A leader only appends, so its log ended at index "
+        "{index} when it was elected."
     )
     right_but = Text("These logs are possible, as you said.")
     impossible = Text("These logs are impossible.")
-    other_entry = Text("These logs are impossible, but the entry that you selected is not part of the contradiction.")
+    other_entry = Text("These logs are impossible, but the entry you selected isn't part of the contradiction.")
     contradiction = Text("contradiction")
     marking = Text("Accept any of these entries: {entries}.")
     watch = Text("Watch it happen")
     caption = Text(
-        "The cluster starts with empty logs. Each leader crashes, and the last one leaves the logs of the problem."
+        "The cluster starts with empty logs. Each leader crashes, and the last one leaves the logs shown in the "
+        "problem."
     )
     watch_neighbour = Text("Watch similar logs that are possible")
     neighbour_caption = Text(
-        "This run produces the logs of the problem with one difference: entry {index} of {server} has term {term}."
+        "This run produces the problem's logs with one difference: {server}'s entry {index} has term {term}."
     )
 
-    hint_look = Text(
-        "Take one term at a time, and look at where its entries start in each log, and at what comes before them."
-    )
+    hint_look = Text("Take one term at a time. Look at where its entries start in each log and what comes before them.")
     hint_rule = Text(
         "Terms never decrease along a log. Each term has one leader, so its entries start at one index and follow "
         "the same prefix everywhere. A majority must have been able to vote for that prefix (§5.2 to §5.4)."
     )
     hint_step = Text(
-        "Start with term {term}. In the log of {server} it begins at index {index}, so its leader won with the "
-        "entries before that. Check the other logs against this."
+        "Start with term {term}. In {server}'s log, it begins at index {index}, so its leader won with the entries "
+        "before that. Check the other logs against this."
     )
     begins = Text("term {term} begins")
 

@@ -33,9 +33,9 @@ class FindTheBugTexts(Texts):
     """The texts of `find-the-bug`."""
 
     title = Text("Find the bug")
-    summary = Text("Review a handler in Python or Rust, and find the line that breaks Raft.")
-    level_1 = Text("Follow a request through correct code, and find the election restriction.")
-    level_2 = Text("Review the handlers of requests and of the election timeout.")
+    summary = Text("Review a handler in Python or Rust and find the line that breaks Raft.")
+    level_1 = Text("Follow a request through correct code and find the election restriction.")
+    level_2 = Text("Review the handlers for requests and for the election timeout.")
     level_3 = Text("Review how replies are counted, logs are merged and entries are committed.")
 
     point_question = Text("This {language} handler is correct. Where does it enforce the election restriction?")
@@ -47,10 +47,10 @@ class FindTheBugTexts(Texts):
     )
     follow_label = Text("Select a line of that check, or say that there is none")
     granted = Text("None: the vote is granted")
-    refused_at = Text("The check that starts in line {number} refuses the request.")
+    refused_at = Text("The check that starts on line {number} refuses the request.")
     passes = Text("The request passes all three checks: its term, the vote, and the logs.")
     watch_request = Text("Watch the request arrive")
-    request_caption = Text("S1 is in the state of the problem. Watch its term and its vote.")
+    request_caption = Text("S1 is in the state shown in the problem. Watch its term and its vote.")
     review_question = Text(
         "This {language} handler has at most one bug. Which line is wrong? "
         "If a statement is missing, select the block that should have it."
@@ -60,7 +60,7 @@ class FindTheBugTexts(Texts):
     no_bug = Text("The code is correct")
 
     restriction_at = Text("The election restriction is in lines {first} to {last}.")
-    other_purpose = Text("Line {number} has another purpose.")
+    other_purpose = Text("Line {number} does something else.")
     is_right = Text("Line {number} is right.")
     is_wrong = Text("Line {number} is wrong.")
     are_wrong = Text("The bug is in lines {first} to {last}.")
@@ -69,7 +69,7 @@ class FindTheBugTexts(Texts):
     all_right = Text("The code is correct.")
     harmless = Text("Lines {first} to {last} are unusual, but do no harm here. Selecting one of them counts too.")
     marking = Text("Accept any of these lines: {lines}.")
-    watch_bug = Text("Watch this bug do harm")
+    watch_bug = Text("Watch this bug cause harm")
     only_wording = Text(
         "This breaks Figure 2's rule that matchIndex only increases, but not safety: at worst, a commit comes later."
     )
@@ -78,7 +78,7 @@ class FindTheBugTexts(Texts):
     watch_line = Text("Watch why line {number} matters")
 
     hint_look = Text(
-        "Read the handler in blocks. Each block implements one rule of Figure 2, so name that rule before you judge "
+        "Read the handler in blocks. Each block implements one rule from Figure 2, so name that rule before you judge "
         "the code."
     )
     hint_rules = Text("The handler must follow these rules. {rules}")

@@ -36,7 +36,7 @@ class LinearizableTexts(Texts):
     """The texts of `is-it-linearizable`."""
 
     title = Text("Is it linearizable?")
-    summary = Text("Find the moment at which each operation took effect, or a read that rules this out.")
+    summary = Text("Find the moment when each operation took effect, or a read that makes this impossible.")
     level_1 = Text("Five operations, with some overlap.")
     level_2 = Text("Six or seven operations, and reads that must agree with each other.")
     level_3 = Text("Seven or eight operations, including a write with an unknown outcome.")
@@ -52,10 +52,10 @@ class LinearizableTexts(Texts):
     read = Text("If not, select an impossible read. If reads contradict each other, select one of them")
     valid = Text("In the order {order}, every read returns the value of the latest write.")
     rule = Text("Each operation takes effect between its request and its response, so the history is linearizable.")
-    unread = Text("Nobody read the write of {client}, so it may also never have taken effect.")
+    unread = Text("Nobody read {client}'s write, so it's also possible that it never took effect.")
     wrong_order = Text("In your order, x is {actual} when {client} reads it, but {client} got {value}.")
     wrong_mark = Text("in your order, x is {value} here")
-    innocent = Text("The read of {client} is not needed to rule this history out.")
+    innocent = Text("{client}'s read isn't needed to rule out this history.")
     write_of = Text("{client}'s write of {value}")
     read_of = Text("{client}'s read of {value}")
     forward = Text("x was {first} before it was {second}: {earlier} ended before {later} began.")
@@ -63,13 +63,13 @@ class LinearizableTexts(Texts):
     initial = Text("x was {value} at first.")
     once = Text("That would take another write of {value}, so no order explains this history.")
     culprits = Text("Any of these reads is a right answer: {clients}.")
-    marking = Text("Accept any moments within the bars at which every read returns the value of the latest write.")
+    marking = Text("Accept any moments within the bars such that every read returns the value of the latest write.")
     watch = Text("Watch the run behind it")
     caption_valid = Text(
         "The requests reach the servers in a valid order. The bars also included the time to and from the clients."
     )
     caption_stale = Text(
-        "These followers answer reads without asking the leader. {server} is behind, and gives {client} a stale value."
+        "These followers answer reads without asking the leader. {server} is behind and gives {client} a stale value."
     )
 
     hint_look = Text(
@@ -77,13 +77,13 @@ class LinearizableTexts(Texts):
     )
     hint_rule = Text(
         "If one operation ends before another begins, it takes effect first. Operations that overlap may take effect "
-        "in either order, and a write that timed out at any later time, or never."
+        "in either order, and a write that timed out may take effect at any later time, or never."
     )
     hint_step = Text(
         "{client} read {value}. So that write takes effect before this read, with no other write between them. Do "
         "the same for each read."
     )
-    hint_mark = Text("no other write lies between this read and the write of {value}")
+    hint_mark = Text("no other write comes between this read and the write of {value}")
 
 
 _ORDERS: Final = (ORDERS_BY_REQUEST, ORDERS_BY_RESPONSE)

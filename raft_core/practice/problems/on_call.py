@@ -20,10 +20,10 @@ class OnCallType(Texts):
     """The texts of `on-call`."""
 
     title = Text("On call")
-    summary = Text("Find a hidden fault from the metrics alone, and treat it.")
+    summary = Text("Find a hidden fault from the metrics alone and fix it.")
     level_1 = Text("Three servers: find the metric that is off.")
     level_2 = Text("Five servers, and causes with similar symptoms.")
-    level_3 = Text("Five servers, and some oddities that are harmless.")
+    level_3 = Text("Five servers, and some harmless oddities.")
 
 
 # A challenge finds its key by the topics, so they must be the same in all versions.

@@ -64,30 +64,30 @@ class RetriesTexts(Texts):
     executed = Text("takes effect")
     skipped = Text("skipped: a retry")
     again = Text("takes effect again")
-    is_new = Text("Entry {index} takes effect: {client} has had no request with serial number {serial} executed.")
+    is_new = Text("Entry {index} takes effect: no request from {client} with serial number {serial} has been executed.")
     is_retry = Text(
-        "Entry {index} is skipped: the session of {client} already has serial number {serial}. The client gets "
-        "the stored result."
+        "Entry {index} is skipped: {client}'s session already has serial number {serial}. The client gets the stored "
+        "result."
     )
     is_forgotten = Text(
-        "Entry {index} is a retry, but this server has lost the session of {client}, and executes it again. Its "
-        "x now differs from that of the other servers."
+        "Entry {index} is a retry, but this server has lost {client}'s session, so it executes the entry again. Its x "
+        "now differs from the other servers'."
     )
-    result = Text("The entries {indices} take effect, and leave x = {value}.")
+    result = Text("Entries {indices} take effect and leave x = {value}.")
     watch = Text("Watch the clients retry")
     caption = Text("S1 crashes, is elected again, and appends the retries. Watch x when the entries are applied.")
     watch_snapshot = Text("Watch the server restart")
     snapshot_caption = Text(
-        "S3 takes the snapshot, restarts from it, and applies the rest of the log. Compare its x with that of S1."
+        "S3 takes the snapshot, restarts from it, and applies the rest of the log. Compare its x with S1's."
     )
     hint_look = Text(
-        "Look at the client and the serial number of each entry. The command does not tell you whether it is a retry."
+        "Look at the client and the serial number of each entry. The command doesn't tell you whether it is a retry."
     )
     hint_rule = Text(
         "The state machine keeps each client's latest serial number. It executes an entry only if that client "
         "has no session, or the entry's number is higher (§8)."
     )
-    hint_step = Text("Go through the entries in order, and note each client's latest number. {first}")
+    hint_step = Text("Go through the entries in order and note each client's latest number. {first}")
 
 
 _T: Final = RetriesTexts

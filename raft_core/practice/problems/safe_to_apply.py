@@ -53,36 +53,36 @@ class SafeToApplyTexts(Texts):
     title = Text("What is safe to apply?")
     summary = Text("Find the last entry that no future leader can overwrite.")
     level_1 = Text("Who has an entry, and who can win without it?")
-    level_2 = Text("A majority is not always enough: who can win?")
-    level_3 = Text("Look further than the next leader.")
+    level_2 = Text("A majority isn't always enough: who can win?")
+    level_3 = Text("Look beyond the next leader.")
     question = Text(
         "All {count} servers are followers, and no message is in flight. Any number of elections and crashes may "
         "follow. Up to which index are the entries safe to apply, because every future leader will have them?"
     )
     label = Text("Mark the last safe entry, or 0 if none is safe")
-    on_all = Text("Entry {index} is safe: it is on every server, so every leader has it.")
+    on_all = Text("Entry {index} is safe: it's on every server, so every leader has it.")
     guarded = Text(
-        "Entry {index} of term {term} is safe. Every majority includes one of {servers}, which refuse every candidate "
-        "that lacks it, and no leader's repair of their logs can change that."
+        "Entry {index} from term {term} is safe. Every majority includes one of {servers}, which refuse every "
+        "candidate that lacks it. No leader can change that by repairing their logs."
     )
-    at_risk = Text("Entry {index} of term {term} is on {servers}, and can be lost.")
-    wins_now = Text("{server} lacks it and can win now, with the votes of {voters}.")
+    at_risk = Text("Entry {index} from term {term} is on {servers} and can be lost.")
+    wins_now = Text("{server} lacks it and can win now, with votes from {voters}.")
     not_yet = Text("Every server that can win now has it.")
-    repair = Text("{leader} can win, repair the log of {follower} only as far as {log}, and crash.")
-    wins_then = Text("Then {server}, which lacks the entry, can win with the votes of {voters}.")
-    lacks = Text("can become leader without entry {index} of term {term}")
+    repair = Text("{leader} can win, repair {follower}'s log only as far as {log}, and crash.")
+    wins_then = Text("Then {server}, which lacks the entry, can win with votes from {voters}.")
+    lacks = Text("can become leader without entry {index} from term {term}")
     watch = Text("Watch entry {index} get lost")
-    caption = Text("{server} is elected, and overwrites entry {index} of term {term} on every server that has it.")
+    caption = Text("{server} is elected and overwrites entry {index} from term {term} on every server that has it.")
     later_caption = Text(
-        "A leader repairs part of a log and crashes. Then {server} wins, and overwrites entry {index} of term {term}."
+        "A leader repairs part of a log and crashes. Then {server} wins and overwrites entry {index} from term {term}."
     )
 
-    hint_look = Text("Do not count copies yet. Look at the last entry of each log, which decides who can be elected.")
+    hint_look = Text("Don't count copies yet. Look at the last entry of each log, which decides who can be elected.")
     hint_rule = Text(
         "An entry is safe if every server that can ever win has it. A leader overwrites whatever conflicts with its "
         "log, and a repair that stops halfway can let another server win (§5.4)."
     )
-    hint_step = Text("{servers} can win the next election. Find the last index up to which their logs agree.")
+    hint_step = Text("{servers} can win the next election. Find how far their logs agree.")
     can_win = Text("can win now")
 
 

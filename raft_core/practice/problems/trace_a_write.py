@@ -28,7 +28,7 @@ class TraceAWriteTexts(Texts):
     """The texts of `trace-a-write`."""
 
     title = Text("Trace a write")
-    summary = Text("Follow a write through every disk, and decide whether a crash can lose it.")
+    summary = Text("Follow a write through every disk and decide whether a crash can lose it.")
     level_1 = Text("Three servers: from the request to the reply.")
     level_2 = Text("Five servers, with a follower that is slow or down.")
     level_3 = Text("A leader with a slow disk, and a crash of only some servers.")
@@ -55,24 +55,24 @@ class TraceAWriteTexts(Texts):
     either = Text("Yes, depending on who is elected")
     lost = Text("Yes, it is certainly lost")
     too_early = Text("You put “{step}” before “{other}”.")
-    own_disk_time = Text("{server} writes to its own disk from the start, and has the entry there at {ms} ms.")
-    disk_time = Text("{server} receives the entry at {link} ms, and has it on disk at {link} + {disk} = {ms} ms.")
+    own_disk_time = Text("{server} starts writing to its own disk right away and has the entry on disk at {ms} ms.")
+    disk_time = Text("{server} receives the entry at {link} ms and has it on disk at {link} + {disk} = {ms} ms.")
     ack_time = Text(
-        "{server} acknowledges once its disk has the entry, so that arrives at {link} + {disk} + {link} = {ms} ms."
+        "{server} acknowledges once the entry is on disk, so its reply arrives at {link} + {disk} + {link} = {ms} ms."
     )
     commit_time = Text(
         "{leader} commits at {ms} ms. It needs {needed} of the {count} disks, "
         "and by then it knows that {servers} have stored the entry."
     )
-    reply_time = Text("{leader} applies the entry and replies only after it has committed it, at {ms} ms.")
-    in_memory = Text("The crash erases the entry from the memory of {servers}.")
+    reply_time = Text("{leader} applies the entry and replies only after committing it, at {ms} ms.")
+    in_memory = Text("The crash erases the entry from memory on {servers}.")
     not_crashed = Text("On {servers}, the entry is only in memory at {ms} ms, but the disk write continues.")
     why_safe = Text(
-        "After the crash at {ms} ms, {servers} have the entry. "
-        "They are a majority, and refuse every candidate that lacks it."
+        "After the crash at {ms} ms, {servers} have the entry. They are a majority and refuse every candidate that "
+        "lacks it."
     )
     why_either = Text(
-        "After the crash at {ms} ms, the entry is only on {servers}. The others are a majority, and can elect a leader "
+        "After the crash at {ms} ms, the entry is only on {servers}. The others are a majority and can elect a leader "
         "that overwrites it. A leader that has it commits it instead."
     )
     why_lost = Text("After the crash at {ms} ms, no server has the entry.")
@@ -81,12 +81,12 @@ class TraceAWriteTexts(Texts):
     write_caption = Text("The write without a crash, {factor} times slower. Watch when {leader} commits.")
     watch_loss = Text("Watch the write get lost")
     loss_caption = Text(
-        "The crash interrupts the write. {server} is elected without the entry, and puts its own at that index."
+        "The crash interrupts the write. {server} is elected without the entry and puts its own entry at that index."
     )
     watch_survival = Text("Watch the write survive")
-    survival_caption = Text("The crash interrupts the write. {server} is elected with the entry, and commits it.")
+    survival_caption = Text("The crash interrupts the write. {server} is elected with the entry and commits it.")
     refusal_caption = Text(
-        "After the crash, {loser} lacks the entry and loses its election. {server} wins, and commits the entry."
+        "After the crash, {loser} lacks the entry and loses its election. {server} wins and commits the entry."
     )
 
     hint_look = Text(
@@ -94,9 +94,9 @@ class TraceAWriteTexts(Texts):
         "order them."
     )
     hint_rule = Text(
-        "A follower acknowledges only when its disk has the entry. The leader commits once it knows that a majority "
-        "of the disks has it, which need not include its own. A crash keeps only what is on a disk (§5.3, diss. "
-        "10.2.1)."
+        "A follower acknowledges only once the entry is on disk. The leader commits once it knows that a majority of "
+        "the disks have it, and its own doesn't have to be one of them. Only what's on disk survives a crash (§5.3, "
+        "diss. 10.2.1)."
     )
 
 

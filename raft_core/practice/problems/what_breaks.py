@@ -37,20 +37,20 @@ class WhatBreaksTexts(Texts):
     breaks_safety = Text("This change breaks safety. One run is enough to prove that, such as this one:")
     breaks_progress = Text("This change breaks only progress.")
     breaks_nothing = Text("This change breaks nothing.")
-    watch_harm = Text("Watch it do harm")
+    watch_harm = Text("Watch it cause harm")
     watch_cope = Text("Watch a cluster cope")
     hint_look = Text(
-        "Ask what the change lets a server do that it could not do before, and what it keeps a server from doing."
+        "Ask what the change lets a server do that it couldn't do before, and what it keeps a server from doing."
     )
     hint_rule = Text(
-        "Doing more can break safety, if a vote or a commit then rests on something false. Doing less can only "
-        "break progress, and only if the same situation can repeat for ever. A change is safe if a delay or a crash "
-        "could have the same effect, but it may still stop progress."
+        "Doing more can break safety, if a vote or a commit then depends on something false. Doing less can only break "
+        "progress, and only if the same situation can repeat forever. A change is safe if a delay or a crash could "
+        "have the same effect, but it may still stop progress."
     )
     hint_step = Text("{trial} {question}")
-    hint_safety = Text("Can a vote or a commit then rest on something that is not true?")
+    hint_safety = Text("Can a vote or a commit then depend on something that isn't true?")
     hint_other = Text(
-        "No vote or commit rests on something false then. Can the cluster stay in that situation for ever?"
+        "In that case, no vote or commit depends on something false. Can the cluster stay in that situation forever?"
     )
 
 

@@ -51,29 +51,29 @@ class WhoCanWinTexts(Texts):
     title = Text("Who can win?")
     summary = Text("Find every server that could become the next leader.")
     level_1 = Text("Five servers and short logs: compare the last entries.")
-    level_2 = Text("Five servers, after several changes of leader.")
-    level_3 = Text("Six or seven servers, after many changes of leader.")
+    level_2 = Text("Five servers, after several leader changes.")
+    level_3 = Text("Six or seven servers, after many leader changes.")
     question = Text(
         "The leader has crashed and restarted, and all {count} servers are followers. "
         "Which of them could win the next election?"
     )
     label = Text("Select every server that could win")
     can_win = Text("can win: {votes} of {count} would vote for it")
-    cannot_win = Text("cannot win: only {votes} of {count} would vote for it")
+    cannot_win = Text("can't win: only {votes} of {count} would vote for it")
     rule = Text(
-        "A candidate needs {needed} of the {count} votes, including its own. "
-        "A server votes for it unless its own log has a later last term, or the same last term and more entries."
+        "A candidate needs {needed} of the {count} votes, including its own. A server votes for it unless that "
+        "server's log has a later last term, or the same last term and more entries."
     )
     wins = Text("{server} can win: {voters} would vote for it, and it needs {needed} votes.")
-    loses = Text("{server} cannot win: only {voters} would vote for it, and it needs {needed} votes.")
-    refusal = Text("{server} does not get the vote of {voter}, because {reason}.")
+    loses = Text("{server} can't win: only {voters} would vote for it, and it needs {needed} votes.")
+    refusal = Text("{server} doesn't get {voter}'s vote, because {reason}.")
     watch_win = Text("Watch {server} win")
     watch_loss = Text("Watch {server} lose")
     caption = Text("{server} times out and asks every server for its vote.")
-    harm_caption = Text("These servers follow your rule. {server} wins, although it lacks a committed entry.")
+    harm_caption = Text("These servers follow your rule. {server} wins even though it lacks a committed entry.")
 
     hint_look = Text("Only the last entry of each log matters: its term, and then its index.")
-    hint_step = Text("Count the votes of one server at a time. {count}")
+    hint_step = Text("Count the votes for one server at a time. {count}")
 
 
 _COMMON: Final = (COMPARES_LENGTHS, COMPARES_LAST_TERMS, IGNORES_LOGS, ONLY_THE_BEST_WINS)

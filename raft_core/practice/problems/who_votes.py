@@ -40,7 +40,7 @@ class WhoVotesTexts(Texts):
     """The texts of `who-votes`."""
 
     title = Text("Who votes?")
-    summary = Text("Find every server that grants a candidate's request for a vote.")
+    summary = Text("Find every server that grants a candidate's vote request.")
     level_1 = Text("A new term: compare the logs.")
     level_2 = Text("Two candidates in one term, and requests that arrive twice.")
     level_3 = Text("Seven servers in different terms, and restarts.")
@@ -57,20 +57,20 @@ class WhoVotesTexts(Texts):
     refuses = Text("{server} refuses, because {reason}.")
     grants_mark = Text("grants: {reason}")
     refuses_mark = Text("refuses: {reason}")
-    later_term = Text("it is already in term {term}")
+    later_term = Text("it's already in term {term}")
     voted = Text("it has voted for {other} in this term")
     voted_for_itself = Text("it has voted for itself in this term")
-    remembers = Text("it has voted for {other} in this term, and votedFor is on its disk")
+    remembers = Text("it has voted for {other} in this term, and votedFor is on disk")
     later_entry = Text("its last entry has term {own}, which is later than lastLogTerm {theirs}")
     longer_log = Text("its log has the same last term and is longer")
     repeated = Text("it has already voted for this candidate in this term")
     new_term = Text("the new term clears its vote, and the candidate's log is at least as up to date")
-    free = Text("it has not voted, and the candidate's log is at least as up to date")
+    free = Text("it hasn't voted, and the candidate's log is at least as up to date")
     watch = Text("Watch the servers vote")
     caption = Text("The request from {candidate} reaches one server after another. Watch their terms and votes.")
 
     hint_look = Text(
-        "For each server, look at currentTerm first, then at votedFor, and last at the final entry of its log."
+        "For each server, look at currentTerm first, then at votedFor, and finally at the last entry in its log."
     )
     hint_rule = Text(
         "A server refuses an earlier term, and a later term clears its vote. It grants the request unless it has "

@@ -25,9 +25,9 @@ class PuzzleTexts(Texts):
 
     title = Text("Puzzle")
     summary = Text("Reach a goal in the lab with a limited number of moves.")
-    level_1 = Text("Decide who leads, or that nobody does.")
+    level_1 = Text("Decide who becomes leader, or make sure nobody does.")
     level_2 = Text("Make a write disappear, rescue a shrinking cluster, or force a snapshot.")
-    level_3 = Text("Be the adversary: stall elections, and exploit a bug.")
+    level_3 = Text("Be the adversary: stall elections and exploit a bug.")
     label = Text("You have {limit:move|moves}. You may {moves}.")
     cut = Text("cut a link")
     heal = Text("heal a link")
@@ -44,9 +44,9 @@ class PuzzleTexts(Texts):
     above_par = Text("This run solves it in {moves:move|moves}. It can be done in {par}.")
     at_par = Text("This run solves it in {moves:move|moves}, which is par.")
     below_par = Text("This run solves it in {moves:move|moves}, which beats the par of {par}.")
-    not_allowed = Text("This puzzle does not allow the move “{move}”.")
+    not_allowed = Text("This puzzle doesn't allow the move “{move}”.")
     requirement = Text("{goal} You must {move} at least once.")
-    not_used = Text("You reached the goal, but this puzzle asks you to {move} on the way.")
+    not_used = Text("You reached the goal, but this puzzle asks you to {move} along the way.")
     too_many = Text("You reached the goal with {moves:move|moves}, but only {limit} are allowed.")
     not_reached = Text("Your run ends before the goal is reached.")
     lost = Text("An election succeeded in your run.")
@@ -55,8 +55,8 @@ class PuzzleTexts(Texts):
     watch_solution = Text("Watch a solution in {par:move|moves}")
 
     hint_look = Text(
-        "Work backwards from the goal. Which server must act last, and which votes or entries does it need? Then "
-        "look at the logs and at the links that are cut."
+        "Work backward from the goal. Which server must act last, and which votes or entries does it need? Then look "
+        "at the logs and at the cut links."
     )
     hint_step = Text("One solution starts with the move “{move}”.")
 

@@ -33,7 +33,7 @@ class Goals(Texts):
     )
     elect = Text("{leader} is the leader. Make {server} the leader instead.")
     elect_idea = Text(
-        "{server} cannot win with the log that it has. A leader must first bring it up to date (§5.3, §5.4.1)."
+        "{server} can't win with its current log. A leader must first bring it up to date (§5.3, §5.4.1)."
     )
     lose_write = Text("{leader} has accepted the write x = 1 at index {index}. Make it disappear from every log.")
     drop_write = Text(
@@ -41,23 +41,23 @@ class Goals(Texts):
         "Make it disappear from every log."
     )
     write_idea = Text(
-        "The write was not committed, so a server without it can win. "
-        "That leader overwrites it in every log that it reaches (§5.3). The client was never told that it succeeded."
+        "The write wasn't committed, so a server without it can win. That leader overwrites it in every log that it "
+        "reaches (§5.3). The client was never told that the write succeeded."
     )
     shrink = Text(
         "The cluster has lost {servers} for good, and the leader {leader} must be switched off too. "
         "End with {leader} crashed, and with a leader that can still commit."
     )
     shrink_idea = Text(
-        "A server that is down still counts when a majority is computed. Remove one while a majority is left to commit "
-        "that change (dissertation §4.1)."
+        "A server that's down still counts toward the cluster's size. Remove one while there's still a majority to "
+        "commit that change (dissertation §4.1)."
     )
     forgotten_vote = Text(
         "This Raft does not save votedFor to disk. {leader} leads term {term}. Elect a second leader in the same term."
     )
     vote_idea = Text(
-        "Any two majorities share a server, so one server must vote twice. "
-        "It does if a restart makes it forget its vote, which is why votedFor is persistent (Figure 2)."
+        "Any two majorities share a server, so one server must vote twice. That happens if a restart makes it forget "
+        "its vote, which is why votedFor is persistent (Figure 2)."
     )
     lost_tail = Text(
         "In this Raft, a server loses its last entry when it restarts. {leader} has committed x = 1 at index {index}. "
@@ -65,12 +65,13 @@ class Goals(Texts):
     )
     tail_idea = Text(
         "Every majority includes a server that stored the committed entry, and that server refuses candidates without "
-        "it. Once it has lost the entry it votes for them, so a server with a damaged log must not rejoin (§5.4.1)."
+        "it. After losing the entry, that server votes for those candidates, so a server with a damaged log must not "
+        "rejoin (§5.4.1)."
     )
     stall = Text("Keep every election from succeeding until term {term} begins, by delaying messages only.")
     stall_idea = Text(
-        "A vote that arrives after the next timeout is useless, and a candidate with an old log needs no help to lose. "
-        "Raft stays safe under any delays, but it only makes progress if messages are timely (§5.6)."
+        "A vote that arrives after the next timeout is useless, and a candidate with an old log loses without your "
+        "help. Raft stays safe under any delays, but it only makes progress if messages are timely (§5.6)."
     )
     late_vote = Text(
         "{down} is down, so {servers} need each other's votes. Keep them from electing a leader until term {term} "
@@ -86,16 +87,16 @@ class Goals(Texts):
     )
     split_vote = Text("There is no leader. Cause a split vote in which two candidates get two votes each.")
     split_idea = Text(
-        "A server votes once per term, for the first candidate that it hears. Two votes are no majority here, "
-        "so the term ends without a leader, and random timeouts decide the next one (§5.2)."
+        "A server votes once per term, for the first candidate it hears from. Two votes aren't a majority here, so the "
+        "term ends without a leader, and random timeouts decide the next one (§5.2)."
     )
     depose = Text(
         "{leader} is the leader, and PreVote is off. Make it step down, so that there is no leader once all messages "
         "have arrived."
     )
     depose_idea = Text(
-        "A candidate that cannot win still spreads its term, and a leader that sees a higher term steps down (§5.1). "
-        "With PreVote, it would not have raised its term (dissertation §9.6)."
+        "A candidate that can't win still spreads its term, and a leader that sees a higher term steps down (§5.1). "
+        "With PreVote, it wouldn't have incremented its term (dissertation §9.6)."
     )
     install = Text("{leader} is the leader, and {server} is behind. Make {leader} send {server} a snapshot.")
     install_idea = Text(

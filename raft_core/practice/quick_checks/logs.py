@@ -30,10 +30,10 @@ class LogTexts(Texts):
     acknowledged = Text("Mark the last write that was acknowledged")
     bad_choices = Text("Select every running server whose appointment would lose an acknowledged write")
     on_three = Text("The writes up to index {index} are on at least three servers, so they were acknowledged.")
-    overwrites = Text("A new leader makes all logs match its own. So naming {servers} would lose one of those writes.")
-    appointment_look = Text("Go through the positions from the right, and count the servers that have each write.")
-    appointment_rule = Text("A new leader never asks the others what it is missing. Its own log wins.")
-    appointment_caption = Text("{server} is named, and overwrites a write that was acknowledged.")
+    overwrites = Text("A new leader makes all logs match its own, so picking {servers} would lose one of those writes.")
+    appointment_look = Text("Go through the positions from the right and count the servers that have each write.")
+    appointment_rule = Text("A new leader never asks the others what it's missing. Its own log wins.")
+    appointment_caption = Text("{server} is appointed and overwrites a write that was acknowledged.")
 
     disaster = Text(
         "Three of five servers are destroyed for good. Before that, the writes up to index {index} were acknowledged. "
@@ -43,7 +43,7 @@ class LogTexts(Texts):
     survivor = Text("Which survivor loses the fewest acknowledged writes?")
     lost = Text("How many acknowledged writes are lost even then?")
     has_until = Text("{server} has the acknowledged writes up to index {index}.")
-    never_committed = Text("Its later entries have other terms than the acknowledged ones, so they do not count.")
+    never_committed = Text("Its later entries have different terms than the acknowledged ones, so they don't count.")
     forced = Text(
         "The new cluster has exactly {server}'s log, so it lacks {lost:acknowledged write|acknowledged writes}."
     )
@@ -51,7 +51,7 @@ class LogTexts(Texts):
     disaster_rule = Text(
         "Choose as a voter would: by the term of the last entry first, and then by its index (§5.4.1)."
     )
-    disaster_caption = Text("{server} becomes a cluster of its own, and elects itself with the log that it has.")
+    disaster_caption = Text("{server} becomes a cluster of its own and elects itself with its current log.")
 
     lock = Text(
         "The key p1 is a lock, and starts as “free”. The request “cas p1 A B” sets it to B only if it is A. The leader "
@@ -60,9 +60,9 @@ class LogTexts(Texts):
     committed = Text("Mark the last request that is committed")
     owner = Text("What is p1 after the committed requests?")
     on_two = Text("The requests up to index {index} are on at least two of the three servers, so they are committed.")
-    succeed = Text("In log order, these of them find the value that they expect: {indices}. So p1 is {owner}.")
+    succeed = Text("In log order, these requests find the value they expect: {indices}. So p1 is {owner}.")
     lock_look = Text("Count the servers that have each request. Then go through the requests from the left.")
-    lock_rule = Text("Every server executes the committed requests in log order. One that expects another value fails.")
+    lock_rule = Text("Every server executes committed requests in log order. One that expects a different value fails.")
     lock_caption = Text("The requests reach the log one after another, and the committed ones are executed.")
 
 

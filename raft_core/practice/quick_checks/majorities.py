@@ -31,13 +31,13 @@ class MajorityTexts(Texts):
     needed = Text("How many servers are a majority of this cluster?")
     rule = Text("A majority is more than half of all servers, whether they are running or not.")
     count = Text("The cluster has {size} servers, so a majority is {needed}.")
-    look = Text("Count all servers, and then those that have not crashed.")
+    look = Text("Count all servers, and then the ones that haven't crashed.")
 
     crashes = Text("This cluster has {size} servers, and {down} of them crashed. You send {leader} a write.")
     commits = Text("Can the write be committed before any server restarts?")
     enough = Text("{running} are running, so the write is committed.")
     too_few = Text("With only {running} running, the write has to wait until more servers are back.")
-    write_caption = Text("{leader} sends the write to the others, and counts who has stored it.")
+    write_caption = Text("{leader} sends the write to the others and counts who has stored it.")
 
     votes = Text(
         "{candidates} are candidates in the same term. Every running server has voted, and all votes arrive. "

@@ -41,7 +41,7 @@ def _require(needed: Callable[[tuple[ServerId, ...]], int], applies: Callable[[N
     def pick(node: Node, voters: tuple[ServerId, ...]) -> int:
         return needed(voters) if applies(node) else rules.quorum.pick(node, voters)
 
-    return replace(rules, quorum=choosing(rules.quorum, pick, "{value}, by the rule that was chosen"))
+    return replace(rules, quorum=choosing(rules.quorum, pick, "{value}, under the chosen rule"))
 
 
 CHOICES: Final = (
@@ -75,7 +75,7 @@ CHOICES: Final = (
     ),
     choice(
         "own_entries_need_all",
-        "Commits an entry of its term only when every server has it",
+        "Commits an entry from its term only when every server has it",
         "5.3",
         "liveness",
         partial(_require, len, _counts_own_entry),

@@ -25,11 +25,11 @@ class RuleVerdicts(Texts):
     """The headings of a verdict on a rule."""
 
     holds = Text("The rule holds.")
-    lost = Text("A confirmed write is lost.")
-    skipped = Text("A server applied something else in place of a confirmed write.")
-    stale = Text("The client read a value that is out of date.")
+    lost = Text("An acknowledged write is lost.")
+    skipped = Text("A server applied something else in place of an acknowledged write.")
+    stale = Text("The client read a stale value.")
     diverged = Text("A committed entry was replaced.")
-    stuck = Text("No write succeeds, although a majority is up.")
+    stuck = Text("No write succeeds even though a majority is up.")
 
 
 class AttackHeading(NamedTuple):

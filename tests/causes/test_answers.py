@@ -41,7 +41,7 @@ def test_an_election_is_traced_to_the_crash_of_the_leader():
     session = play((CASES / "leader-crash.raft").read_text())
     assert lines_of(ask(session, last_position_of(session, ElectionStarted))) == [
         "Why did S3 start an election?",
-        "S1 no longer led, so no heartbeat restarted S3's timer.",
+        "S1 was no longer the leader, so no heartbeat restarted S3's timer.",
         "S1 crashed.",
         "S3 asks for votes in term 2.",
     ]
@@ -52,8 +52,8 @@ def test_a_deleted_entry_is_traced_to_the_partition_and_not_to_the_commit_of_the
     assert lines_of(ask(session, last_position_of(session, EntriesTruncated))) == [
         "Why did S4 delete x = 2?",
         (
-            "It was not committed, and S1's log differs from index 3 on. "
-            "The client's retry has added x = 2 again, as a new entry."
+            "It wasn't committed, and S1's log differs from index 3 on. The client's retry has added x = 2 again, as "
+            "a new entry."
         ),
         "A partition separated S4 and S5 from S1, S2 and S3.",
         "Only S4 and S5 had x = 2.",
@@ -72,13 +72,13 @@ def test_a_deleted_entry_is_traced_to_the_partition_and_not_to_the_commit_of_the
         ("clock S2 rate=9; run 400ms", "Why did S2 start an election", ["clock S2 rate=9"]),
         ("remove S2; run 400ms", "Why did S1 step down", ["remove S2"]),
         ("remove S1; run 100ms", "Why did S1 step down", ["remove S1"]),
-        ("transfer S3; run 100ms", "Why does S3 lead", ["transfer S3"]),
+        ("transfer S3; run 100ms", "Why is S3 the leader", ["transfer S3"]),
         ("set check_quorum=on; crash S2; cut S3>S1; run 700ms", "Why did S1 step down", ["crash S2", "cut S3>S1"]),
-        ("crash S1; disk S2 hang; run 1s", "Why has S3 not won", ["crash S1", "disk S2 hang"]),
-        ("isolate S1; run 1s", "Why does S1 still believe that it leads", ["isolate S1"]),
-        ("set pre_vote=on; cut S1-S3; client c1 put x 1; run 100ms", "Why has S3 not caught up", ["cut S1-S3"]),
+        ("crash S1; disk S2 hang; run 1s", "Why hasn't S3 won", ["crash S1", "disk S2 hang"]),
+        ("isolate S1; run 1s", "Why does S1 still think it's the leader", ["isolate S1"]),
+        ("set pre_vote=on; cut S1-S3; client c1 put x 1; run 100ms", "Why hasn't S3 caught up", ["cut S1-S3"]),
         ("isolate S3; client c1 put x 1; run 60ms; heal; run 99ms", "S3 refuse S1's entries", ["isolate S3"]),
-        ("set leader_stickiness=on; timeout S2; run 20ms", "S3 not vote for S2", ["timeout S2"]),
+        ("set leader_stickiness=on; timeout S2; run 20ms", "didn't S3 vote for S2", ["timeout S2"]),
         ("remove S1; run 1s", "commit entry 2 again", ["remove S1"]),
         ("client c1 put x 1; run 100ms", "Why is x = 1 committed", ["client c1 put x 1"]),
         (
@@ -88,12 +88,12 @@ def test_a_deleted_entry_is_traced_to_the_partition_and_not_to_the_commit_of_the
         ),
         (
             "crash S2; crash S3; client c1 put x 1 to=S1; run 2s",
-            "was “write x = 1” not answered",
+            "wasn't “write x = 1” answered",
             ["crash S2", "crash S3"],
         ),
         (
             "isolate S3; client c1 put x 1; run 100ms; client c2 get x read=local to=S3",
-            "old value",
+            "stale value",
             ["timeout S1", "isolate S3", "client c1 put x 1", "client c2 get x read=local to=S3"],
         ),
     ],
@@ -108,25 +108,39 @@ def test_an_answer_names_the_actions_that_caused_it(script, question, actions):
 @pytest.mark.parametrize(
     ("script", "server", "index", "question", "says", "actions"),
     [
-        ("pause S2", 2, 0, "does S2 do nothing", "S2 is paused.", ["pause S2"]),
-        ("", 2, 0, "does S1 lead", "2 of 3 voters (2 needed)", ["timeout S1"]),
-        ("isolate S3; run 2s", 3, 0, "is S3's term so high", "nobody has won those of terms 2 to", ["isolate S3"]),
-        ("isolate S3; run 2s; heal; run 1s", 2, 0, "is S2's term so high", "nobody has won", ["isolate S3"]),
-        ("crash S1; run 1s; restart S1; run 1s", 1, 0, "no longer lead", "as a follower", ["crash S1", "restart S1"]),
+        ("pause S2", 2, 0, "isn't S2 doing anything", "S2 is paused.", ["pause S2"]),
+        ("", 2, 0, "is S1 the leader", "2 of 3 voters (2 needed)", ["timeout S1"]),
+        ("isolate S3; run 2s", 3, 0, "is S3's term so high", "nobody won terms 2 to", ["isolate S3"]),
+        ("isolate S3; run 2s; heal; run 1s", 2, 0, "is S2's term so high", "nobody won", ["isolate S3"]),
+        (
+            "crash S1; run 1s; restart S1; run 1s",
+            1,
+            0,
+            "no longer the leader",
+            "as a follower",
+            ["crash S1", "restart S1"],
+        ),
         ("timeout S2; run 1s", 1, 0, "did S1 step down", "term 2 had begun", ["timeout S2"]),
-        ("cut S2>S3; timeout S2; run 50ms", 3, 0, "S3 not vote for S2", "did not reach S3", ["cut S2>S3"]),
-        (f"{BEHIND}; heal; timeout S3; run 50ms", 3, 0, "has S3 not won", "behind those of too many", ["isolate S3"]),
-        ("remove S3; run 50ms", 3, 0, "no longer a member", "has not reached it", ["remove S3"]),
-        ("add S4 as=learner; run 50ms", 4, 0, "have no vote", "is a learner", ["add S4 as=learner"]),
-        ("crash S2; remove S3; run 50ms", 1, 0, "members not finished", "only 1 of 2 voters", ["crash S2"]),
-        ("crash S2; remove S3; run 50ms", 1, 0, "accept no change", "previous change", ["crash S2"]),
-        ("crash S2; reconfigure S1 S2; run 50ms", 1, 0, "members not finished", "Joint consensus", ["crash S2"]),
-        ("crash S1; timeout S2; timeout S3; run 50ms", 2, 0, "S2 not won", "S2 and S3 all stand", ["timeout S3"]),
-        ("isolate S1", 1, 0, "still lead without a majority", "Without CheckQuorum", ["isolate S1"]),
-        ("remove S1; run 1s", 1, 0, "no longer a member", "does not stand", ["remove S1"]),
+        ("cut S2>S3; timeout S2; run 50ms", 3, 0, "didn't S3 vote for S2", "didn't reach S3", ["cut S2>S3"]),
+        (f"{BEHIND}; heal; timeout S3; run 50ms", 3, 0, "hasn't S3 won", "a more up-to-date log", ["isolate S3"]),
+        ("remove S3; run 50ms", 3, 0, "no longer a member", "hasn't reached it", ["remove S3"]),
+        ("add S4 as=learner; run 50ms", 4, 0, "can't S4 vote", "is a learner", ["add S4 as=learner"]),
+        ("crash S2; remove S3; run 50ms", 1, 0, "change finished", "only 1 of 2 voters", ["crash S2"]),
+        ("crash S2; remove S3; run 50ms", 1, 0, "won't S1 accept", "previous change", ["crash S2"]),
+        ("crash S2; reconfigure S1 S2; run 50ms", 1, 0, "change finished", "Joint consensus", ["crash S2"]),
+        ("crash S1; timeout S2; timeout S3; run 50ms", 2, 0, "hasn't S2 won", "S2 and S3 are all", ["timeout S3"]),
+        ("isolate S1", 1, 0, "still the leader without a majority", "Without CheckQuorum", ["isolate S1"]),
+        ("remove S1; run 1s", 1, 0, "no longer a member", "doesn't start elections", ["remove S1"]),
         ("add S4; run 100ms", 1, 0, "need 3 servers", "has 4 voters", ["add S4"]),
-        ("pause S3; timeout S2; run 1s; resume S3; run 1ms", 3, 0, "S3 vote for S2", "had not voted", ["pause S3"]),
-        ("crash S3; wipe S3; restart S3; run 100ms", 3, 0, "not caught up", "does not send them again", ["wipe S3"]),
+        ("pause S3; timeout S2; run 1s; resume S3; run 1ms", 3, 0, "S3 vote for S2", "hadn't voted", ["pause S3"]),
+        (
+            "crash S3; wipe S3; restart S3; run 100ms",
+            3,
+            0,
+            "hasn't S3 caught up",
+            "doesn't send them again",
+            ["wipe S3"],
+        ),
         (
             f"{BEHIND}; snapshot S1; heal; run 100ms",
             3,
@@ -139,41 +153,55 @@ def test_an_answer_names_the_actions_that_caused_it(script, question, actions):
             "disk S1 fsync=9ms; client c1 put x 1; crash S1; run 20ms",
             2,
             2,
-            "not on S1",
-            "before its disk",
+            "isn't x = 1 on S1",
+            "before it was on disk",
             ["crash S1"],
         ),
-        ("crash S1; run 1ms", 2, 0, "S2 not started an election", "S2's runs until", ["crash S1"]),
-        ("set timers=manual; cut S1>S2", 2, 0, "S2 not started an election", "only by hand", ["cut S1>S2"]),
-        ("set pre_vote=on; timeout S2; run 50ms", 1, 0, "S2's timeout not deposed", "pre-votes", ["timeout S2"]),
-        ("set leader_stickiness=on; timeout S2; run 20ms", 1, 0, "not deposed", "stickiness", ["timeout S2"]),
-        ("cut S2>S1; cut S2>S3; timeout S2", 1, 0, "not deposed", "told S1", ["cut S2>S1", "timeout S2"]),
-        (f"{BEHIND}; heal; timeout S3; run 400ms", 3, 0, "S3 not win term 2", "log was behind", ["isolate S3"]),
-        ("timeout S2; run 9ms; timeout S3; run 99ms", 3, 0, "not win term 2", "S2 won", ["timeout S2", "timeout S3"]),
-        ("isolate S2; timeout S2; run 20ms; crash S2", 2, 0, "not win term 2", "in time", ["isolate S2", "crash S2"]),
-        ("isolate S3; cut S2>S1", 2, 0, "S2 not started an election", "still restart", ["isolate S3", "cut S2>S1"]),
-        (f"set pre_vote=on; cut S1-S3; {WRITE}; run 1s", 3, 0, "S3 not won", "still hear their leader", ["cut S1-S3"]),
-        ("remove S1", 1, 0, "although it is no member", "until that change is committed", ["remove S1"]),
-        (f"remove S3; {WRITE}", 3, 0, "not caught up", "only to members", ["remove S3"]),
-        ("crash S2; restart S2", 2, 0, "commit index back at 0", "not stored on disk", ["crash S2"]),
+        ("crash S1; run 1ms", 2, 0, "hasn't S2 started", "S2's timer runs until", ["crash S1"]),
+        ("set timers=manual; cut S1>S2", 2, 0, "hasn't S2 started", "when you tell them", ["cut S1>S2"]),
+        ("set pre_vote=on; timeout S2; run 50ms", 1, 0, "S2's timeout deposed", "pre-votes", ["timeout S2"]),
+        ("set leader_stickiness=on; timeout S2; run 20ms", 1, 0, "timeout deposed", "stickiness", ["timeout S2"]),
+        ("cut S2>S1; cut S2>S3; timeout S2", 1, 0, "timeout deposed", "told S1", ["cut S2>S1", "timeout S2"]),
+        (f"{BEHIND}; heal; timeout S3; run 400ms", 3, 0, "S3 win term 2", "a more up-to-date log", ["isolate S3"]),
+        ("timeout S2; run 9ms; timeout S3; run 99ms", 3, 0, "S3 win term 2", "S2 won", ["timeout S2", "timeout S3"]),
+        ("isolate S2; timeout S2; run 20ms; crash S2", 2, 0, "S2 win term 2", "in time", ["isolate S2", "crash S2"]),
+        ("isolate S3; cut S2>S1", 2, 0, "hasn't S2 started", "still restart", ["isolate S3", "cut S2>S1"]),
+        (
+            f"set pre_vote=on; cut S1-S3; {WRITE}; run 1s",
+            3,
+            0,
+            "hasn't S3 won",
+            "still hear from their leader",
+            ["cut S1-S3"],
+        ),
+        ("remove S1", 1, 0, "if it isn't a member", "until that change is committed", ["remove S1"]),
+        (f"remove S3; {WRITE}", 3, 0, "hasn't S3 caught up", "only to members", ["remove S3"]),
+        ("crash S2; restart S2", 2, 0, "commit index back at 0", "isn't stored on disk", ["crash S2"]),
         ("snapshot S2", 2, 1, "up to index 1 with a snapshot", "told to", ["snapshot S2"]),
         (f"set snapshot_every=2; {WRITE}", 2, 2, "with a snapshot", "2 more entries", ["set snapshot_every=2"]),
         (f"set noop=off; cut S2>S1; cut S3>S1; {WRITE}; crash S1; run 3s", 2, 3, "again", "index 2", [PUT]),
-        ("", 2, 1, "add a no-op", "one of its own term", ["timeout S1"]),
+        ("", 2, 1, "add a no-op", "one from its own term", ["timeout S1"]),
         (BEHIND, 1, 2, "is x = 1 committed", "copies on 2 of 3 voters", ["client c1 put x 1"]),
-        (BEHIND, 1, 2, "is x = 1 not on S3", "none has managed", ["isolate S3"]),
-        (f"{BEHIND}; crash S2; restart S2", 2, 2, "S2 not know", "not stored on disk", ["crash S2"]),
-        ("client c1 put x 1", 1, 2, "x = 1 not committed", "0 of 3 voters", ["client c1 put x 1"]),
-        ("isolate S1; client c1 put x 1 to=S1", 1, 2, "x = 1 not committed", "only 1 of 3 voters", ["isolate S1"]),
+        (BEHIND, 1, 2, "isn't x = 1 on S3", "no leader has managed", ["isolate S3"]),
+        (f"{BEHIND}; crash S2; restart S2", 2, 2, "doesn't S2 know", "isn't stored on disk", ["crash S2"]),
+        ("client c1 put x 1", 1, 2, "isn't x = 1 committed", "0 of 3 voters", ["client c1 put x 1"]),
+        ("isolate S1; client c1 put x 1 to=S1", 1, 2, "isn't x = 1 committed", "only 1 of 3 voters", ["isolate S1"]),
         (
             "isolate S1; client c1 put x 1 to=S1; run 1s",
             1,
             2,
-            "not committed",
-            "has another entry at index 2",
+            "isn't x = 1 committed",
+            "has a different entry at index 2",
             ["isolate S1"],
         ),
-        ("clock S2 rate=9; clock S3 rate=9; client c1 put x 1", 1, 2, "not committed", "0 of 3", ["client c1 put x 1"]),
+        (
+            "clock S2 rate=9; clock S3 rate=9; client c1 put x 1",
+            1,
+            2,
+            "isn't x = 1 committed",
+            "0 of 3",
+            ["client c1 put x 1"],
+        ),
     ],
 )
 def test_a_server_or_an_entry_offers_the_questions_that_fit_its_state(script, server, index, question, says, actions):
@@ -187,20 +215,25 @@ def test_a_server_or_an_entry_offers_the_questions_that_fit_its_state(script, se
 @pytest.mark.parametrize(
     ("script", "question", "says", "actions"),
     [
-        ("crash S2; crash S3; client c1 put x 1", "not been answered", "only 1 of 3 voters", ["crash S2", "crash S3"]),
-        ("crash S1; client c1 put x 1; run 10ms", "not been answered", "S1 is down", ["crash S1"]),
-        ("crash S2; crash S3; crash S1; client c1 put x 1", "not been answered", "found no leader", ["crash S1"]),
-        ("transfer S2; run 100ms; client c1 put x 1; run 1s", "redirected", "S1 is not the leader", ["transfer S2"]),
-        ("pause S1; client c1 put x 1; run 3s", "get no answer from S1", "S1 is paused", ["pause S1"]),
-        ("pause S1; client c1 put x 1; run 400ms", "not been answered", "c1 waits 500ms", ["pause S1"]),
-        (f"crash S1; crash S2; {PUT}; run 10ms", "not been answered", "No server can reach", ["crash S1", "crash S2"]),
+        ("crash S2; crash S3; client c1 put x 1", "been answered", "only 1 of 3 voters", ["crash S2", "crash S3"]),
+        ("crash S1; client c1 put x 1; run 10ms", "been answered", "S1 is down", ["crash S1"]),
+        ("crash S2; crash S3; crash S1; client c1 put x 1", "been answered", "found no leader", ["crash S1"]),
+        ("transfer S2; run 100ms; client c1 put x 1; run 1s", "redirected", "S1 isn't the leader", ["transfer S2"]),
+        ("pause S1; client c1 put x 1; run 3s", "get an answer from S1", "S1 is paused", ["pause S1"]),
+        ("pause S1; client c1 put x 1; run 400ms", "been answered", "c1 waits 500ms", ["pause S1"]),
+        (f"crash S1; crash S2; {PUT}; run 10ms", "been answered", "No server can reach", ["crash S1", "crash S2"]),
         (
             "isolate S1; run 400ms; client c1 get x read=index to=S1; heal; run 99ms",
             *("S1 refuse", "stopped leading", ["isolate S1", "heal"]),
         ),
-        ("client c1 get x read=local", "at once", "asks no other server", ["client c1 get x read=local"]),
-        ("client c1 put x 1 to=S2", "no other server", "only for S2", ["client c1 put x 1 to=S2"]),
-        ("client c1 get x read=index; run 1s", "at once", "had to confirm", ["client c1 get x read=index"]),
+        (
+            "client c1 get x read=local",
+            "immediately",
+            "doesn't check with other servers",
+            ["client c1 get x read=local"],
+        ),
+        ("client c1 put x 1 to=S2", "try another server", "only for S2", ["client c1 put x 1 to=S2"]),
+        ("client c1 get x read=index; run 1s", "immediately", "had to confirm", ["client c1 get x read=index"]),
         (f"{BEHIND}; client c2 get x; run 50ms", "that value of x", "x = 1 was the last", ["client c1 put x 1"]),
         (
             f"{BEHIND}; crash S1; crash S2; wipe S2; restart S2; heal; timeout S3; run 1s",
@@ -220,16 +253,16 @@ def test_a_request_is_explained_as_of_the_latest_position(script, question, says
 @pytest.mark.parametrize(
     ("case", "subject", "says", "never"),
     [
-        ("committed", (0, 3), "Why does S3 not know that x = 1 is committed?", "not committed"),
-        ("leader-deletes-confirmed-write", (24,), "S2 started to lead with the log up to index 1", "retry"),
-        ("write-during-transfer", (24,), "S1 is handing its leadership over to S2", "knows no leader"),
-        ("write-runs-twice", (71,), "Why did “append a to x” run twice?", "not committed"),
+        ("committed", (0, 3), "Why doesn't S3 know that x = 1 is committed?", "isn't x = 1 committed"),
+        ("leader-deletes-confirmed-write", (24,), "S2 started as leader with the log up to index 1", "retry"),
+        ("write-during-transfer", (24,), "S1 is transferring leadership to S2", "knows no leader"),
+        ("write-runs-twice", (71,), "Why did “append a to x” run twice?", "Why isn't"),
         ("one-way", (101,), "The link from S3 to S2 was cut.", "between S2 and S3"),
         ("members", (356, 2), "1 of 3 new voters (2 needed)", "one of the new"),
-        ("members", (356, 2, 7), "Why does this change of members take two entries?", "enough"),
+        ("members", (356, 2, 7), "Why does this membership change take two entries?", "enough"),
         ("members", (385,), "S7 restarted", "enough"),
         ("snapshot-stale", (127,), "S3 took a snapshot", "enough"),
-        ("snapshot-stale", (163,), "S5 had x = 4, but did not know that it was committed.", "lacks"),
+        ("snapshot-stale", (163,), "S5 had x = 4, but didn't know that it was committed.", "lacks"),
     ],
 )
 def test_an_answer_says_what_the_run_shows(case, subject, says, never):
@@ -244,7 +277,7 @@ def test_each_deleted_write_has_a_question_and_the_answer_mentions_a_retry():
     session = play(f"{LED}; isolate S1; client c1 put x 1 to=S1; client c2 put x 2; run 3s; heal; run 1s")
     first, second = ask_why(session, session.main, Subject(last_position_of(session, EntriesTruncated)))[:2]
     assert (first.question, second.question) == ("Why did S1 delete x = 1?", "Why did S1 delete x = 2?")
-    assert "has another entry at index 2" in first.says
+    assert "has a different entry at index 2" in first.says
     assert "has added x = 2 again" in second.says
 
 
@@ -306,7 +339,7 @@ def test_the_search_gives_up_behind_hundreds_of_similar_actions():
         return ask(session, session.main.last_position, 3)
 
     assert ask_after(5).moments[0].directive == "cut S1-S3"
-    assert ask_after(300).says == "The cause lies too far back to be found."
+    assert ask_after(300).says == "The cause is too far back to find."
 
 
 def test_a_leader_is_remembered_after_it_has_lost_its_disk():

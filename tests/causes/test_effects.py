@@ -91,7 +91,7 @@ def test_the_facts_hold_in_separate_runs(seed):
         ("crash S2; crash S3; crash S4; run 1s", "crash S4", "With it, no write can commit"),
         ("isolate S3; client c1 put x 1; run 5s; client c1 get x read=local to=S3", "isolate S3", "a stale value"),
         ("pause S1; client c1 put x 1; run 9s; resume S1; run 9s", "pause S1", "With it, “write x = 1” takes"),
-        ("add S6 as=learner; run 3s", "add S6 as=learner", "with S6 as non-voting"),
+        ("add S6 as=learner; run 3s", "add S6 as=learner", "with S6 not voting"),
         ("cut S2-S3; run 9s", "cut S2-S3", "the run ends with the same leader"),
         ("cut S5-S1; cut S5-S2; cut S5-S3; run 9s", "cut S5-S3", "Without it, S1 leads term 1"),
     ],

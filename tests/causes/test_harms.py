@@ -82,21 +82,21 @@ def test_the_write_that_is_lost_without_the_election_restriction():
         "The network was healed.",
         "S3 was timed out by hand.",
         "S2 voted for S3.",
-        "Raft would have refused to vote for S3 (§5.4.1). S3's log ends at index 1, S2's at index 2.",
+        "Raft would have refused to vote for S3 (§5.4.1). S3's log ends at index 1, but S2's ends at index 2.",
         "S3, which lacks x = 1, was elected.",
         "c1 was told OK, and x = 1 is now missing on S2 and S3.",
     ]
-    assert "S3 does not win term 2, and x = 1 is committed and is on S1 and S2." in describe_with_raft(run, ask(run))
+    assert "S3 doesn't win term 2, and x = 1 is committed and is on S1 and S2." in describe_with_raft(run, ask(run))
 
 
 @pytest.mark.parametrize("event", ["62", "78", "90"])
 def test_figure_8_is_traced_to_the_first_commit_by_counting(capsys, event):
     assert main(["run", str(SCRIPTS["counts_old_terms"]), "--why", event]) == 0
     printed = capsys.readouterr().out
-    assert "S1 committed index 1, under the changed rule “Commits entries of earlier terms" in printed
-    assert "S5 had an entry of the later term 2 at index 1, so it could still win and replace x = 1." in printed
+    assert "S1 committed index 1, under the changed rule “Commits entries from earlier terms" in printed
+    assert "S5 had an entry from a later term (2) at index 1, so it could still win and replace x = 1." in printed
     assert "The decision is event 62. Raft would have left index 1 uncommitted (§5.4.2)." in printed
-    assert "With Raft's rule, x = 1 is neither committed nor confirmed" in printed
+    assert "With Raft's rule, x = 1 is neither committed nor acknowledged" in printed
 
 
 def test_voters_that_make_the_same_mistake_are_named_together():
@@ -131,7 +131,7 @@ def test_a_stall_under_a_changed_rule_has_the_same_form():
             .read_text(encoding="utf-8")
             .replace(" variant=lease_ignores_drift", "")
             .replace("rate=0.55", "rate=0.3"),
-            "S1's clock ran at another speed.",
+            "S1's clock ran at a different speed.",
         ),
     ],
 )
@@ -156,7 +156,7 @@ def test_a_leader_that_commits_alone_never_says_ok_with_rafts_rule():
             run, Subject(run.branch.last_position), answer, Counterfactual(answer.decided_at, with_raft=True)
         )
     )
-    assert answer.says.startswith("S1 said OK while only it had the write")
+    assert answer.says.startswith("S1 said OK when no other server had the write")
     assert played.says.startswith("With Raft's rule, S1 never says OK, so c1 tries again, and S")
     assert played.run.checks.findings == []
     assert played.run.world(played.decision.position).time_us == run.world(answer.decided_at).time_us
@@ -185,7 +185,7 @@ def test_a_write_that_is_lost_in_the_other_run_too_is_called_lost():
     answer = ask(run)
     crash = next(each.position for each in run.branch.recorded.values() if each.directive == "crash S1")
     says = finish(play_alternative(run, Subject(run.branch.last_position), answer, Counterfactual(crash))).says
-    assert "x = 1 is lost although it was committed" in says
+    assert "x = 1 is lost even though it was committed" in says
 
 
 def test_the_earlier_violation_of_a_second_changed_rule_is_offered_too():
@@ -200,8 +200,12 @@ def test_the_earlier_violation_of_a_second_changed_rule_is_offered_too():
     ("variant", "did", "instead"),
     [
         ("forgets_vote", "kept term 1, no vote and an empty log", "kept term 1, a vote for S1 and an empty log"),
-        ("calls_unknown_refused", "told the client that “write x = 1” had failed", "outcome of “write x = 1” open"),
-        ("changes_many_at_once", "to S1, S2, S3, S4 and S5 in one step", "in a joint configuration (§6)"),
+        ("calls_unknown_refused", "told the client that “write x = 1” had failed", "outcome of “write x = 1” unknown"),
+        (
+            "changes_many_at_once",
+            "to S1, S2, S3, S4 and S5 in one step",
+            "so that the old and new voters decide together (§6)",
+        ),
     ],
 )
 def test_a_decision_and_rafts_differ_in_plain_words(variant, did, instead):
@@ -226,12 +230,12 @@ def test_the_run_with_rafts_rule_repeats_the_actions_after_the_harm():
 
 def test_the_violations_between_a_decision_and_its_harm_are_listed():
     lines = lines_of(ask(run_of(SCRIPTS["saves_vote_separately"])))
-    assert {"S3 voted for S1 and for S5 in term 2.", "S1 and S5 both lead term 2."} <= set(lines)
+    assert {"S3 voted for both S1 and S5 in term 2.", "S1 and S5 both lead term 2."} <= set(lines)
 
 
 def test_a_search_that_gives_up_says_that_it_cannot_tell(monkeypatch):
     monkeypatch.setattr("raft_core.causes.reruns.MIN_STEPS", -(10**6))
-    assert ask(run_of(CASES / "rule.raft")).says.startswith("The lab cannot tell.")
+    assert ask(run_of(CASES / "rule.raft")).says.startswith("The lab can't tell.")
 
 
 def test_every_property_and_every_rule_that_can_be_changed_has_its_sentences():

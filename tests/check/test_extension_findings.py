@@ -52,7 +52,7 @@ def test_leader_that_fails_to_commit_is_reported() -> None:
     never = Clause[Node, Tally]("majority", "5.3", "", lambda node, tally: False, "", "")
     may_commit = with_clause(RAFT.may_commit, never)
     _, checks = play(replace(RAFT, may_commit=may_commit), InvokeClient("c1", "put", "x", "1"))
-    assert words(checks.findings, "commit_backing")[0].endswith("has not committed it. Its commitIndex is 0.")
+    assert words(checks.findings, "commit_backing")[0].endswith("hasn't committed it. Its commitIndex is 0.")
     assert not play(RAFT, InvokeClient("c1", "put", "x", "1"))[1].findings
 
 
@@ -62,7 +62,8 @@ def test_replica_that_loses_a_session_is_reported() -> None:
         replace(RAFT, forgets_sessions=forgets), *[InvokeClient("c1", "put", "x", str(n)) for n in range(3)]
     )
     assert words(checks.findings, "state_machine_safety") == [
-        f"S3 and S{other} applied everything up to index 2, and their states differ: 0 client sessions and 1."
+        f"S3 and S{other} applied everything up to index 2, but their states differ: "
+        "one has 0 client sessions and the other has 1."
         for other in (1, 2)
     ]
 
@@ -79,7 +80,10 @@ def test_server_that_differs_from_its_earlier_state_is_named_once() -> None:
         client c1 put b 2; run until S2.kv.b = 2
         crash S1; restart S1; run 3s
     """
-    found = "S1 has applied everything up to index 4 before, and its state was another one: 2 keys and 1 key."
+    found = (
+        "S1 applied everything up to index 4 once before, but the two states differ: "
+        "one has 2 keys and the other has 1 key."
+    )
     assert found in says(text, "state_machine_safety")
 
 
@@ -98,7 +102,7 @@ def test_consecutive_configurations_must_have_overlapping_majorities() -> None:
         expect S2.commit = 3
     """
     assert says(text, "configuration") == [
-        "S3 went from S1, S2 and S3 to S2, S3 and S4 at once: two majorities might not share a server.",
+        "S3 went from S1, S2 and S3 to S2, S3 and S4 in one step: two majorities might not share a server.",
         "S2 committed S2, S3 and S4 at index 2, right after S1, S2 and S3: two majorities might not share a server.",
     ]
 
@@ -146,7 +150,7 @@ def test_vote_lost_in_a_crash_is_reported() -> None:
         deliver S2>S3 RequestVote
         expect violated.one_vote_per_term
     """
-    assert says(text, "one_vote_per_term") == ["S3 voted for S1 and for S2 in term 1."]
+    assert says(text, "one_vote_per_term") == ["S3 voted for both S1 and S2 in term 1."]
 
 
 LEASE: Final = """
@@ -168,7 +172,7 @@ def test_election_during_an_unused_lease_is_reported() -> None:
     votes = "deliver S3>S2 RequestVoteReply; expect violated.lease_exclusion"
     text = LEASE.replace("VARIANT", "variant=votes_under_lease").replace("EXPECT", votes)
     assert says(text, "lease_exclusion") == [
-        "S2 was elected to lead term 2, while the lease of S1 as leader of term 1 was still valid for 136.363ms."
+        "S2 was elected to lead term 2, while S1's lease as leader of term 1 was still valid for 136.363ms."
     ]
     kept = LEASE.replace("VARIANT", "").replace("EXPECT", "expect S2.role = candidate and violations = 0")
     assert says(kept, "lease_exclusion") == []

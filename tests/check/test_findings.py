@@ -34,23 +34,26 @@ WORDS: Final = {
     ),
     "state_machine_safety": (
         "votes_for_any_log",
-        "S3 applied no-op (term 2, index 2), but S1 applied x = 1 (term 1, index 2).",
+        "S3 applied no-op (term 2, index 2), but at the same index S1 applied x = 1 (term 1, index 2).",
     ),
     "leader_term": ("never_steps_down", "S1 leads term 2, but was elected in term 1."),
-    "one_vote_per_term": ("votes_twice", "S2 voted for S1 and for S3 in term 1."),
+    "one_vote_per_term": ("votes_twice", "S2 voted for both S1 and S3 in term 1."),
     "durability": ("ack_before_fsync", "S2 acknowledged index 2 to S1 before the entry was on disk."),
     "commit_backing": (
         "match_when_sent",
         "S1 committed index 1 too early. It was on the disk of S1, but a majority is 2 servers.",
     ),
-    "own_term_commit": ("counts_old_terms", "S1 leads term 3 and committed index 1 of term 1 by counting."),
-    "monotonic_commit": ("commit_goes_back", "S1's commitIndex went back from 2 to 1."),
+    "own_term_commit": (
+        "counts_old_terms",
+        "S1 leads term 3 and committed index 1, from term 1, by counting copies.",
+    ),
+    "monotonic_commit": ("commit_goes_back", "S1's commitIndex decreased from 2 to 1."),
     "monotonic_term": ("forgets_term", "S2 restarted in term 0, but its disk had term 1."),
-    "monotonic_match": ("match_index_goes_back", "S1's matchIndex for S2 went back from 3 to 2."),
+    "monotonic_match": ("match_index_goes_back", "S1's matchIndex for S2 decreased from 3 to 2."),
     "apply_order": ("skips_in_batches", "S1 applied index 3 right after index 0."),
     "configuration": (
         "overlapping_changes",
-        "S1 appended a configuration at index 3, but the one at index 2 is not committed yet.",
+        "S1 appended a configuration at index 3, but the one at index 2 isn't committed yet.",
     ),
     "snapshot": (
         "mixes_snapshots",
@@ -62,14 +65,11 @@ WORDS: Final = {
     ),
     "exactly_once": (
         "forgets_sessions",
-        "S2 executed “append a to x” twice, at index 2 and at index 4. It was one request by the client.",
+        "S2 executed “append a to x” twice, at index 2 and at index 4. It was a single request from the client.",
     ),
     "linearizability": (
         "calls_unknown_refused",
-        (
-            "The answer that c2 got to “read x” is impossible: no order of the requests on x that fits their times "
-            "gives 1."
-        ),
+        ("c2 got an impossible answer to “read x”: no ordering of the requests on x that fits their timing gives 1."),
     ),
 }
 """For each property, a variant whose script violates it, and the expected message."""

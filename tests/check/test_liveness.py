@@ -108,7 +108,7 @@ def test_failure_to_elect_is_reported_with_its_times() -> None:
     _, checks = run_under(NOBODY_WINS, "cluster S1 S2 S3", until_s=40)
     assert checks.liveness["L-1"] == "violated"
     assert [finding.says for finding in liveness(checks)] == [
-        "L-1: undisturbed since 0.000 s, S1, S2 and S3 had no leader for 19997 ms, although 19860 ms are enough."
+        "L-1: undisturbed since 0.000 s, S1, S2 and S3 had no leader for 19997 ms, although 19860 ms should be enough."
     ]
     assert liveness(checks)[0].servers == (1, 2, 3)
 
@@ -128,7 +128,7 @@ def test_entry_that_never_commits_is_reported() -> None:
     _, checks = run_under(NOBODY_COMMITS, "cluster S1 S2 S3", until_s=10)
     assert checks.liveness["L-1"] == "held"
     assert checks.liveness["L-2"] == "violated"
-    assert "did not all apply index 1 within" in liveness(checks)[0].says
+    assert "didn't all apply index 1 within" in liveness(checks)[0].says
 
 
 def test_copy_has_equal_but_independent_verdicts() -> None:

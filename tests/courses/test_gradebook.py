@@ -31,7 +31,7 @@ def test_the_best_uploaded_report_counts_and_is_marked_as_self_reported(term):
     term.upload(ada, project)
     assert (term.grade(ada, project)["points"], term.grade(ada, project)["self_reported"]) == (50, True)
     assert term.export("csv")[1] == [
-        "Project: the scores of 1 student are unchecked. Test their code with “Check scores”"
+        "Project: the scores for 1 student are unchecked. Test their code with “Check scores”"
     ]
     term.change(project, closes=in_days(-1))
     assert ada.refused("POST", f"{term.mine(project)}/submission", {"text": ""}) == (403, "assignment_closed")

@@ -184,7 +184,7 @@ def test_lecture_is_graded_when_it_ends(term):
     act(lead, "timeout S4")
     term.tick()
     assert list(term.column().values()) == ["started", "started", "none", "none"]
-    assert term.export("csv")[1] == ["Lecture is still running, so its grades are not final"]
+    assert term.export("csv")[1] == ["Lecture is still running, so its grades aren't final"]
 
     assistant.ask("POST", f"{path}/end", {})
     assert list(term.column().values()) == [1, 0, "missing", "missing"]

@@ -75,7 +75,7 @@ def test_every_export_shows_an_excuse_instead_of_a_zero(term):
     assert term.export("canvas-csv", gradebook=CANVAS)[0][3][-1] == "EX"
     rows, (note,) = term.export("moodle-csv")
     assert [row[4:] for row in rows[1:3]] == [["0", ""], ["", "Excused"]]
-    assert "Ben Stone is empty, because Moodle cannot import an excuse" in note
+    assert "Ben Stone is empty, because Moodle can't import “excused”" in note
 
 
 def test_canvas_export_keeps_excuses_and_lists_the_grades_that_it_would_lower(term):

@@ -35,7 +35,7 @@ def test_exported_scores_are_scaled_to_the_column_that_receives_them(term):
         rows, notes = term.export("canvas-csv", gradebook=CANVAS.format(maximum))
         return [row[-1] for row in rows[2:]], [note for note in notes if note.startswith("Project")]
 
-    scaled = "Project: the scores are scaled from 100 points to the 20 of Canvas's column"
+    scaled = "Project: the scores are scaled from 100 points to the 20 in Canvas's column"
     assert export("20.00") == export("20,00") == (["17.56", "3"], [scaled])
     assert export("1,000.00")[0] == export("1.000,00")[0] == ["877.8", "3"]
     assert export("100.00") == (["87.78", "3"], [])

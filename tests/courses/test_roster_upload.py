@@ -30,11 +30,11 @@ def test_rows_that_could_take_over_a_student_are_refused_with_their_line(term):
     for rows, line, says in [
         ("Gus New,S50,ben@example.edu", 2, "ben@example.edu belongs to Ben Stone"),
         ("Gus New,S2,gus@example.edu", 2, "S2 belongs to Ben Stone"),
-        ("Gus New,S2,", 2, "this row has another name"),
+        ("Gus New,S2,", 2, "this row has a different name"),
         ("Ben Stone,S50,ben@example.edu", 2, "Ben Stone has the ID S2"),
         ("Ada Lovelace,S1,ben@example.edu\nBen Stone,S2,ada@example.edu", 2, "ben@example.edu belongs to Ben Stone"),
         ("Li Wang,S3,\nWei Wang,S9,", 2, "S3 belongs to Wei Wang"),
-        ("Gus New,S50,\nHal Old,S50,", 3, "S50 is also in line 2"),
+        ("Gus New,S50,\nHal Old,S50,", 3, "S50 is also on line 2"),
     ]:
         refused = next(row for row in preview(term, HEADER + rows)["rows"] if row["result"] == "refused")
         assert (refused["line"], says in refused["says"]) == (line, True), refused
@@ -139,7 +139,7 @@ def test_each_place_is_decided_on_its_own_and_recorded(serve):
     assert [(each["name"], each["says"], each["dropped"]) for each in preview(term, text, dropped={})["places"]] == [
         ("Ben", "has the status Withdrawn", True),
         ("Cy", "was dropped, but is in this list", True),
-        ("Late", "is not in this list", False),
+        ("Late", "isn't in this list", False),
     ]
     assert save(term, text, dropped={}, accepted_losses="").json()["code"] == "losses_not_accepted"
     assert dropped_after(dropped={ids["Ben"]: False, ids["Ada"]: True}) == {"Cy"}

@@ -42,7 +42,7 @@ def test_a_server_that_ignores_its_latest_configuration_is_described_and_cured(e
     outcome = run(parse(RESTORED.read_text(encoding="utf-8").partition("set variant")[0], edition=edition))
     assert "S2 has configuration S2 in its log (index 2), but still uses S1 and S2." in "\n".join(outcome.transcript)
     diagnosis = diagnose_end(outcome.session)
-    assert "S1 was removed from the cluster. S2 counts the votes of S1 and S2." in next(format_diagnosis(diagnosis))
+    assert "S1 was removed from the cluster. S2 counts votes from S1 and S2." in next(format_diagnosis(diagnosis))
     assert [(each.script, each.harm) for each in diagnosis.cures] == [(cure, None)]
 
 

@@ -8,7 +8,7 @@ from tests.diagnosis.clusters import LED, STALLS, THREE
 from tests.diagnosis.test_safe_cures import CASES, diagnose_end, follow, play
 
 SETTINGS = ["set pre_vote=on", "set leader_stickiness=on"]
-OUTSIDER = "was not in the leader's configuration"
+OUTSIDER = "wasn't in the leader's configuration"
 DISRUPTIONS = {
     "not yet timed out": ("remove S3; run 60ms", f"S3 {OUTSIDER}", ["crash S3", *SETTINGS]),
     "removed": ("remove S3; run 5s", f"S3 {OUTSIDER}", ["crash S3", *SETTINGS]),
@@ -42,8 +42,8 @@ def test_a_stall_after_a_removal_names_the_voters_and_has_a_safe_cure(name, remo
     session = play(read_case(name))
     diagnosis = diagnose_end(session)
     summary = " ".join(diagnosis.summary)
-    assert summary.startswith("There is no leader. Too few voters work: 1 of 2, with 2 needed.")
-    assert f"{removed} was removed from the cluster. Only the votes of {voters} count." in summary
+    assert summary.startswith("There is no leader. Too few voters are working: 1 of 2, with 2 needed.")
+    assert f"{removed} was removed from the cluster. Only votes from {voters} count." in summary
     assert [says[:2] for says in diagnosis.summary if "lost its disk" in says] == wiped
     assert [(each.script, each.harm) for each in diagnosis.cures] == [(cure, None)]
     assert_lasts(session, cure, range(100, 110))
@@ -51,7 +51,7 @@ def test_a_stall_after_a_removal_names_the_voters_and_has_a_safe_cure(name, remo
 
 def test_a_candidate_does_not_count_the_removed_server_that_it_reaches():
     chance = diagnose_end(play(read_case("removed-server-returns"))).chances[2]
-    assert chance.says == "S3 reaches no other voter: its configuration gives S2 no vote."
+    assert chance.says == "S3 can't reach any other voter: its configuration doesn't give S2 a vote."
 
 
 @pytest.mark.slow
@@ -63,7 +63,7 @@ def test_the_lab_and_the_transcript_give_the_same_cause_and_cures_for_changing_l
     diagnosis = diagnose_end(outcome.session)
     for lines in (outcome.transcript, list(format_diagnosis(diagnosis))):
         [summary] = [line for line in lines if "Why is there no progress?" in line]
-        assert "? Leaders do not last." in summary
+        assert "? Leaders don't last." in summary
         assert cause in summary
         assert [line.rpartition(" [")[2][:-1] for line in lines if " Then " in line] == cures
     for cure in cures:
@@ -75,7 +75,7 @@ def test_check_quorum_alone_is_no_cure_for_a_leader_that_hears_nobody():
     session = play(STALLS["deaf leader"])
     assert_lasts(session, diagnose_end(session).cures[-1].script)
     diagnosis = diagnose_end(play(f"{STALLS['deaf leader']}; set check_quorum=on; run 2s"))
-    assert "S1 could not hear" in " ".join(diagnosis.summary)
+    assert "S1 couldn't hear from" in " ".join(diagnosis.summary)
     assert [cure.script for cure in diagnosis.cures][1:] == SETTINGS
 
 
@@ -108,14 +108,14 @@ def test_one_election_by_a_returning_server_is_no_disruption():
 def test_a_transcript_explains_a_stall_that_follows_a_disruption():
     transcript = run(parse(f"{THREE}; {LED}; remove S3; run 2s; crash S1; run 3s")).transcript
     first, second = (line for line in transcript if "no progress" in line)
-    assert "Leaders do not last." in first
+    assert "Leaders don't last." in first
     assert "1 of 2, with 2 needed. S1 is down." in second
 
 
 @pytest.mark.parametrize(("then", "is_blamed"), [("", False), ("wipe S3", True)])
 def test_a_wipe_is_forgotten_once_the_server_has_its_log_again(then, is_blamed):
     diagnosis = diagnose_end(play(read_case("wiped-long-ago") + then))
-    assert ("S3 has lost its disk" in " ".join(diagnosis.summary)) == is_blamed
+    assert ("S3 lost its disk" in " ".join(diagnosis.summary)) == is_blamed
 
 
 def test_the_log_of_a_cut_off_earlier_leader_is_not_taken_for_a_loss_of_writes():

@@ -39,8 +39,8 @@ def diagnose_end(session):
 @pytest.mark.parametrize(
     ("name", "cause", "cures"),
     [
-        ("second-voter-never-answers", "adds S2, and has raised the majority from 1 to 2", ["heal S1-S2"]),
-        ("members-return-empty", "S1 has lost its disk", ["restart S3"]),
+        ("second-voter-never-answers", "adds S2 and raises the majority from 1 to 2", ["heal S1-S2"]),
+        ("members-return-empty", "S1 lost its disk", ["restart S3"]),
         (
             "all-disks-slow",
             "S3's disk can take 400ms",
@@ -68,18 +68,22 @@ def test_restarting_the_wiped_server_would_lose_the_write():
 @pytest.mark.parametrize(
     ("script", "says", "cures"),
     [
-        (f"{MISSED}; crash S3; restart S1; run 2s", "S1 has lost its disk", ["restart S3"]),
+        (f"{MISSED}; crash S3; restart S1; run 2s", "S1 lost its disk", ["restart S3"]),
         (
             f"{MISSED}; pause S3; restart S1; restart S2",
-            "Waiting lets a write commit, but is not safe. Warning: this loses 1 confirmed write: put x 1.",
+            "Waiting lets a write commit, but it isn't safe. Warning: this loses 1 acknowledged write: put x 1.",
             ["resume S3; crash S1"],
         ),
-        (f"{MISSED}; crash S3; wipe S3; restart S2; run 1s", "this loses 1 confirmed write: put x 1.", ["restart S1"]),
+        (
+            f"{MISSED}; crash S3; wipe S3; restart S2; run 1s",
+            "this loses 1 acknowledged write: put x 1.",
+            ["restart S1"],
+        ),
         (
             f"{THREE} latency=100ms; "
             + "".join(f"server S{n} election_timeout=20ms..30ms; " for n in "123")
             + "run 1s",
-            "can take 200ms, but an election timer can run out after 20ms",
+            "can take 200ms, but an election timer can expire after 20ms",
             [
                 "set election_timeout=350ms..700ms"
                 + "".join(f"; timer S{n} election_timeout=350ms..700ms" for n in "123")
@@ -93,12 +97,12 @@ def test_restarting_the_wiped_server_would_lose_the_write():
         (f"{THREE}; {LED}; crash S3; wipe S3; restart S3; run 1s", "S3 has lost its disk", ["crash S1; restart S1"]),
         (
             f"{THREE}; {LED}; " + "".join(f"crash S{n}; wipe S{n}; restart S{n}; " for n in "123") + "run 1s",
-            "Warning: this loses 1 confirmed write: put k 1.",
+            "Warning: this loses 1 acknowledged write: put k 1.",
             ["force S1"],
         ),
         (
             f"{THREE} blocking_disk=on; {LED}; disk S2 hang; disk S3 hang; client c2 put k 2; run 100ms",
-            "S2 never heard the request: S2's disk had stopped.",
+            "S2 never received the request: S2's disk had stopped.",
             ["disk S2 fsync=1ms..2ms"],
         ),
         (
@@ -106,7 +110,7 @@ def test_restarting_the_wiped_server_would_lose_the_write():
             "CheckQuorum lets a leader wait only 150ms",
             ["; ".join(f"{verb} election_timeout=350ms..700ms" for verb in ("set", "timer S1", "timer S2"))],
         ),
-        (f"{THREE} pre_vote=on; {LED}; cut S1-S3; run 1s", "S3 cannot exchange messages with S1", ["heal S1-S3"]),
+        (f"{THREE} pre_vote=on; {LED}; cut S1-S3; run 1s", "S3 can't exchange messages with S1", ["heal S1-S3"]),
     ],
 )
 def test_the_cure_fits_the_cause(script, says, cures):
@@ -207,8 +211,8 @@ def check_stall(seed):
     removed = removed_servers(session.world(session.main)) if diagnosis.is_stalled or diagnosis.is_disrupted else []
     for server in removed:
         assert any(f"S{server}" in each and "removed from the cluster" in each for each in diagnosis.summary), script
-        assert f"S{server} has lost its disk" not in " ".join(diagnosis.summary), script
-    if "an election timer can run out" in " ".join(diagnosis.summary):
+        assert f"S{server} lost its disk" not in " ".join(diagnosis.summary), script
+    if "an election timer can expire" in " ".join(diagnosis.summary):
         assert any("election_timeout" in cure.script for cure in diagnosis.cures), script
     is_forced = any("force" in cure.script for cure in diagnosis.cures)
     if is_forced:

@@ -15,20 +15,23 @@ from tests.diagnosis.clusters import FIVE, LED, STALLS, THREE
 REPORTS = sorted((Path(__file__).parents[1] / "cases" / "elections").glob("*.raft"))
 EXPECTED = {
     "bridge": ("S2 refused (dissertation §9.6). S2 has heard from a leader", ["heal S1-S3", "set check_quorum=on"]),
-    "majority down": ("S4 never heard the request: S4 was paused.", ["restart S1"]),
-    "log behind": ("S3 could win, but its timer has not run out.", ["timeout S3"]),
+    "majority down": ("S4 never received the request: S4 was paused.", ["restart S1"]),
+    "log behind": ("S3 could win, but its timer hasn't expired.", ["timeout S3"]),
     "split votes": ("S1 refused (§5.2). S1 has voted for S1", ["set election_timeout=200ms..400ms"]),
     "slow network": ("A request and its reply can take 800ms", ["set election_timeout=1250ms..2500ms"]),
-    "deaf leader": ("S1 got no reply: the way back was cut.", ["heal S1-S2", "set check_quorum=on; set pre_vote=on"]),
+    "deaf leader": (
+        "S1 got no reply: the return link was cut.",
+        ["heal S1-S2", "set check_quorum=on; set pre_vote=on"],
+    ),
     "disks": ("S2's disk had stopped.", ["disk S2 fsync=1ms..2ms"]),
     "joint": ("1 of the new voters (2 needed) and 3 of the old", ["restart S4; set pre_vote=on"]),
     "variant": ("The logs are equal, and S2 requires a newer one.", ["set variant=none"]),
-    "hub is behind": ("S3 cannot win: S2, S4 and S5 would refuse.", ["restart S1"]),
+    "hub is behind": ("S3 can't win: S2, S4 and S5 would refuse.", ["restart S1"]),
     "leader's disk": ("S1 was still waiting for its own disk.", ["disk S1 fsync=1ms..2ms"]),
     "wiped": ("S2 refused (§5.3). S2 has no entry 2.", ["crash S1; restart S1"]),
     "leader crashed": ("Wait. Then S2 can commit", [""]),
     "slow disks": ("S1 agreed, but too late", ["disk S2 fsync=1ms..2ms", "set election_timeout=1250ms..2500ms"]),
-    "held": ("S2 never heard the request: the message was dropped by hand.", ["set network=auto"]),
+    "held": ("S2 never received the request: the message was dropped by hand.", ["set network=auto"]),
     "loss": ("the network lost the message", ["set loss=0%"]),
 }
 
@@ -87,8 +90,8 @@ def test_a_transcript_explains_each_stall_once(script, count):
 @pytest.mark.parametrize(
     ("script", "says"),
     [
-        (f"{LED}; timeout S3", "S1 would not vote for S3 in term 2: S1 leads itself (diss. 9.6)."),
-        (f"{LED}; timeout S3", "S2 would not vote for S3 in term 2: it heard its leader"),
+        (f"{LED}; timeout S3", "S1 would not vote for S3 in term 2: S1 is the leader (diss. 9.6)."),
+        (f"{LED}; timeout S3", "S2 would not vote for S3 in term 2: it heard from its leader"),
         ("server S2 term=1 log=1; server S3 term=1; timeout S3", "older than S2's (term 1, index 1) (5.4.1)."),
     ],
 )
@@ -147,9 +150,9 @@ def test_a_reported_bug_passes_with_correct_raft_and_fails_with_its_variant(path
 def test_a_missing_majority_is_explained_once():
     script = "cluster S1 S2 S3 S4 S5 S6 S7 S8 seed=1; crash S1; crash S2; crash S3; crash S4; run 1s"
     lines = [line.strip() for line in format_diagnosis(diagnose_end(script))]
-    assert lines[0].endswith("Too few voters work: 4 of 8, with 5 needed. S1, S2, S3 and S4 are down.")
+    assert lines[0].endswith("Too few voters are working: 4 of 8, with 5 needed. S1, S2, S3 and S4 are down.")
     assert [line for line in lines[1:] if "down" in line] == [
-        "S1, S2, S3 and S4 never heard the request: they were down."
+        "S1, S2, S3 and S4 never received the request: they were down."
     ]
     assert "Who can be elected?" not in lines
 
@@ -160,5 +163,5 @@ def test_servers_with_the_same_chances_share_a_sentence():
     lines = [line.strip() for line in format_diagnosis(diagnosis)]
     assert lines[lines.index("Who can be elected?") + 1 :][:2] == [
         "S1, S2, S3 and S4 reach too few voters, so each would get only 2 of the 3 needed.",
-        "S5 can exchange messages with no other working server.",
+        "S5 can't exchange messages with any other working server.",
     ]

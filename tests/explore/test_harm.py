@@ -68,14 +68,17 @@ def test_correct_raft_harms_no_client_in_the_same_run(variant):
 @pytest.mark.parametrize(
     ("variant", "says"),
     [
-        ("votes_for_any_log", "A confirmed write is gone: c1 got an OK for x = 1, and now c2 reads no value for x."),
-        ("reads_without_asking", "A read is stale: c2 got an OK for x = 2, and afterwards c3 reads x = 1."),
+        (
+            "votes_for_any_log",
+            "An acknowledged write is gone: c1 got an OK for x = 1, and now c2 reads no value for x.",
+        ),
+        ("reads_without_asking", "A read is stale: c2 got an OK for x = 2, and afterward c3 reads x = 1."),
         ("votes_twice", "Two servers hold different values: S1 has x = 1, and S3 has x = 2."),
         ("forgets_sessions", "A command ran twice: c1 asked for x += a once, and S2 now has x = aa."),
         ("calls_unknown_refused", "A rejected write took effect: c1 was told that x = 1 failed, and c2 reads it."),
         (
             "leader_grants_pre_vote",
-            "A working leader was deposed: nothing has failed, yet c1 finds no leader for x = 1.",
+            "A working leader was deposed: nothing failed, but c1 can't find a leader for x = 1.",
         ),
         ("stuck_on_old_terms", "Nobody answers: c1 has waited 14 s for x = 1, with 2 of 3 voters up."),
     ],

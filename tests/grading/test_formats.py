@@ -180,7 +180,7 @@ def test_a_gradebook_without_the_assignment_gets_a_column_for_it(book: Book) -> 
 
 def test_invalid_gradebook_is_rejected(book: Book) -> None:
     for text in ("", "a,b\n1,2\n"):
-        with pytest.raises(GradebookError, match="not a Canvas gradebook"):
+        with pytest.raises(GradebookError, match="isn't a Canvas gradebook"):
             fill_in(text, book, WITH_NAMES)
 
 
@@ -279,10 +279,10 @@ def test_command_warns_about_students_that_moodle_cannot_match(
     assert main([*command, "--roster", str(roster)]) == 0
     said = capsys.readouterr()
     assert [row["ID number"] for row in rows(said.out)] == ["S100"]
-    assert "Ben has no username, ID number or e-mail address in the roster, so is left out" in said.err
+    assert "Ben is left out: the roster has no username, ID number or email for them" in said.err
     assert "points to 100, the default maximum in Moodle" in said.err
     assert main(command) == 2
-    assert "Moodle cannot identify any of these students" in capsys.readouterr().err
+    assert "Moodle can't identify any of these students" in capsys.readouterr().err
 
 
 @pytest.mark.parametrize(("form", "ending"), [("gradescope", ".json"), ("html", ".html")])

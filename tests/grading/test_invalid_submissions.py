@@ -42,7 +42,7 @@ def archive(*files: tuple[str, bytes]) -> bytes:
         (b"\x89PNG\r\n", "line 1: found the byte 0x89, which is not UTF-8"),
         (b"dear teacher", "not a JSON object"),
         (b"[" * 100_000, "not a JSON object"),
-        (b'{"type":"header"}', "no proper 'format'"),
+        (b'{"type":"header"}', "no valid 'format'"),
         (signed(session())[:2_000], "line "),
     ],
 )
@@ -67,7 +67,7 @@ def test_unsupported_engine_version_is_rejected_with_both_versions() -> None:
 @pytest.mark.parametrize(
     ("name", "says"),
     [
-        ("gone/an-election", "there is no lesson 'gone'; lessons are the-raft-algorithm"),
+        ("gone/an-election", "there is no lesson 'gone'; the lessons are the-raft-algorithm"),
         (f"{LESSON}/gone", "there is no scenario 'gone' that counts; the-raft-algorithm has an-election"),
         ("", "the trace does not belong to a lesson"),
     ],

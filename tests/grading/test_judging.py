@@ -89,7 +89,7 @@ def test_only_answers_count_in_a_presenters_run() -> None:
 @pytest.mark.parametrize("until", ["7", True, 1.5, [1]])
 def test_invalid_given_until_makes_the_trace_unreadable(until: object) -> None:
     result = graded(changed(session(), "header", given_until=until), key=None)
-    assert (result.status, result.reason) == ("unreadable", "line 1: the header line has no proper 'given_until'")
+    assert (result.status, result.reason) == ("unreadable", "line 1: the header line has no valid 'given_until'")
 
 
 def test_a_question_that_was_never_asked_is_shown_without_placeholders() -> None:

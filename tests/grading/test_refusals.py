@@ -65,7 +65,7 @@ def test_reproducible_refusal_passes_verification(trace: str) -> None:
 
 @pytest.mark.parametrize("refused", [7, [7], [{}], [{"position": True}], [{"position": 1, "time_us": 1}]])
 def test_malformed_refusals_make_the_trace_invalid(trace: str, refused: object) -> None:
-    with pytest.raises(TraceError, match="no proper 'refused'"):
+    with pytest.raises(TraceError, match="no valid 'refused'"):
         read_trace(changed(trace, "end", refused=refused))
 
 

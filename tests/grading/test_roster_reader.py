@@ -190,14 +190,14 @@ def test_comma_in_a_single_column_is_part_of_the_name():
 @pytest.mark.parametrize(
     ("row", "says"),
     [
-        ("Gus New,S2,gus@example.edu", "S2 is also in line 3"),
-        ("Gus New,S\u200b2,", "S2 is also in line 3"),
-        ("Gus New,S50,BEN@example.edu", "BEN@example.edu is also in line 3"),
-        ("Ben Stone,S50,ben@example.edu", "ben@example.edu is also in line 3"),
-        ("Ben Stone,S2,ada@example.edu", "is also in line"),
+        ("Gus New,S2,gus@example.edu", "S2 is also on line 3"),
+        ("Gus New,S\u200b2,", "S2 is also on line 3"),
+        ("Gus New,S50,BEN@example.edu", "BEN@example.edu is also on line 3"),
+        ("Ben Stone,S50,ben@example.edu", "ben@example.edu is also on line 3"),
+        ("Ben Stone,S2,ada@example.edu", "is also on line"),
         (",S50,gus@example.edu", "the name is missing"),
         ("New, Gus,S50,gus@example.edu", "more cells than columns"),
-        ("Gus New,,S50", "“S50” is not an e-mail address"),
+        ("Gus New,,S50", "“S50” is not an email address"),
         ("Gus New,2.03E+11,", "format the column as text"),
     ],
 )
@@ -245,7 +245,7 @@ def test_scores_are_read_like_rosters():
 
 @pytest.mark.parametrize(
     ("name", "says"),
-    [("Ada\0", r"control character \(U\+0000\)"), ("\u202eAda", r"direction of writing \(U\+202E\)")],
+    [("Ada\0", r"control character \(U\+0000\)"), ("\u202eAda", r"text direction \(U\+202E\)")],
 )
 def test_invisible_character_in_a_name_is_named(name, says):
     with pytest.raises(RequestError, match=says):

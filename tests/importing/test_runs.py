@@ -119,7 +119,7 @@ def test_double_vote_in_first_term_does_not_start_a_new_run() -> None:
         {"node": "2", "term": 1, "role": "leader", "vote": "2"},
     ]
     (verdict,) = verdicts(*text_of(*said).splitlines())
-    assert "line 4: one_vote_per_term: 1 voted for 0 and for 2 in term 1." in verdict.findings
+    assert "line 4: one_vote_per_term: 1 voted for both 0 and 2 in term 1." in verdict.findings
 
 
 def test_one_server_losing_its_term_does_not_start_a_new_run() -> None:

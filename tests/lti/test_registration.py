@@ -66,7 +66,7 @@ def test_invalid_platforms_file_reports_the_location(tmp_path: Path) -> None:
 def test_requests_go_only_to_registered_platform_urls(school: School) -> None:
     platform = school.register(LAB)
     for url in ("https://elsewhere.example/scores", "file:///etc/hosts", school.url.replace("localhost", "127.0.0.1")):
-        with pytest.raises(PlatformError, match="is no address of School"):
+        with pytest.raises(PlatformError, match="isn't one of School's addresses"):
             asyncio.run(send_request(platform, "GET", url))
     assert school.requests == []
 

@@ -259,7 +259,7 @@ SUBTLE: Final = (
         'self.commit_until(min(asked["commit"], match))',
         'self.commit = self.answer["commit"] = min(asked["commit"], match)\n        self.commit_until(0)',
         check="late request",
-        says="commitIndex went back",
+        says="commitIndex decreased",
     ),
     fault(
         "keeps_match_index",

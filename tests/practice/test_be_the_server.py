@@ -65,7 +65,7 @@ def test_leader_may_commit_any_index_of_its_term_that_a_majority_has(index, allo
 
 
 def test_leader_that_commits_too_much_is_told_the_whole_rule():
-    assert "a majority has an entry of your term" in judge(acknowledgement(), {"commit_index": 4}).explanation[-1]
+    assert "a majority has an entry from your term" in judge(acknowledgement(), {"commit_index": 4}).explanation[-1]
 
 
 def test_heartbeat_is_optional_except_for_a_new_leader():

@@ -44,7 +44,7 @@ def test_judge_agrees_with_counting_on_every_plan_of_three_steps(problem):
         ("learn 4, promote 4, remove 1", "Step 3 removes the leader", "removes-the-leader"),
         ("reconfigure 134", "Step 1 starts joint consensus", "relies-on-empty-voter"),
         ("reconfigure 13", "Step 1 starts joint consensus", "one-joint-majority"),
-        ("learn 4, transfer 4", "Step 2 is refused: S4 is not a voter", None),
+        ("learn 4, transfer 4", "Step 2 is refused: S4 isn't a voter", None),
         ("learn 4, promote 4", "The cluster stays available, but", None),
     ],
 )

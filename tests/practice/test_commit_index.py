@@ -10,7 +10,7 @@ from raft_core.script import parse, run
 def test_an_entry_on_a_majority_is_committed_before_the_leader_knows():
     verdict = pose(ProblemKey("commit-index", 2, 548278936)).judge({"answer": 6})
     assert not verdict.correct
-    assert "entry 6 is committed. But S3 does not know" in verdict.explanation[-1]
+    assert "entry 6 is committed. But S3 doesn't know" in verdict.explanation[-1]
 
 
 @pytest.mark.parametrize("level", LEVELS)

@@ -78,7 +78,7 @@ def test_each_term_has_a_sentence_at_its_position():
     ("text", "says", "hints"),
     [
         ("111 11222 113", "The leader of term 3", {"cluster_size": 5}),
-        ("112 112 1144", "No server can have won term 4", {"term": 5, "cluster_size": 5}),
+        ("112 112 1144", "No server could have won term 4", {"term": 5, "cluster_size": 5}),
         ("113335 1166666", "entry 6 of S1 is from an earlier term", {"cluster_size": 3}),
     ],
 )

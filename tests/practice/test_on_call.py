@@ -49,7 +49,7 @@ def test_the_fault_stays_hidden_until_the_verdict_marks_its_evidence(cause):
 @pytest.mark.parametrize("cause", CAUSES)
 def test_the_verdict_says_where_etcd_prevents_the_fault(cause):
     verdict = answer(cause, "nothing")
-    is_deaf = any("hears no leader" in each or "no reply reaches it" in each for each in verdict.explanation)
+    is_deaf = any("can't hear any leader" in each or "no reply reaches it" in each for each in verdict.explanation)
     is_prevented = is_deaf or cause in ("removed-server", "flapping-link", "short-timeouts", "cannot-catch-up")
     assert verdict.explanation[-1].startswith("etcd itself") == is_prevented
     assert "etcd itself" not in incident(cause).question
@@ -99,7 +99,7 @@ def test_a_cure_that_leaves_the_fault_says_so():
 def test_a_cure_does_not_make_a_wrong_diagnosis_right():
     verdict = answer("slow-disk", answer="hanging-disk")
     assert not verdict.correct
-    assert "although your diagnosis was wrong" in " ".join(verdict.explanation)
+    assert "even though your diagnosis was wrong" in " ".join(verdict.explanation)
 
 
 def test_the_stage_shows_the_same_run():

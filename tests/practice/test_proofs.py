@@ -74,4 +74,4 @@ def test_one_leader_with_an_old_vote_is_not_yet_two_leaders():
 def test_a_move_that_breaks_unchanged_raft_too_is_refused():
     moves = ["crash S3", "wipe S3", "restart S3", "heal S3-S4", "timeout S4"]
     verdict = proof_of(ChangeTexts.lost_vote()).judge({"answer": moves})
-    assert "does not allow the move “wipe S3”" in verdict.explanation[0]
+    assert "doesn't allow the move “wipe S3”" in verdict.explanation[0]

@@ -60,7 +60,7 @@ def test_messages_in_flight_arrive_before_the_verdict():
 def test_other_moves_do_not_solve_a_puzzle(move):
     problem = puzzle("two-leaders")
     lines = ["cut S1-S2", *reversed(move.split("; ")), *problem.solution["answer"]]
-    assert "does not allow" in explanation(problem, lines)
+    assert "doesn't allow" in explanation(problem, lines)
 
 
 def test_replay_stops_at_a_move_that_is_not_allowed():
@@ -74,7 +74,7 @@ def test_puzzle_about_dropping_cannot_be_solved_without_a_drop():
     pairs = permutations([f"timeout {name}" for name in problem.fields[0].servers], 2)
     races = [[one, other, "settle", one] for one, other in pairs]
     said = {explanation(problem, race) for race in races}
-    assert "You reached the goal, but this puzzle asks you to drop a message on the way." in said
+    assert "You reached the goal, but this puzzle asks you to drop a message along the way." in said
     assert not any("solves" in sentence for sentence in said)
 
 

@@ -17,7 +17,7 @@ SECOND_LINES = [
     ("heal; crsh S1", 7, "'crsh'", "crash"),
     ("cut S1", 5, "'S1'", "S1>S2"),
     ("cut S1-S1", 5, "'S1-S1'", "S1-S2"),
-    ("partition S1 S2", 16, "the end of the line", "| between them"),
+    ("partition S1 S2", 16, "the end of the line", "separated by |"),
     ("partition S1 | S2 S1", 19, "'S1'", "every server once"),
     ("partition | S1", 11, "'|'", "a server"),
     ("link S1-S2", 11, "the end of the line", "latency="),
@@ -86,11 +86,11 @@ SECOND_LINES = [
     ("server S1 log=1,2 commit=3", 26, "'3'", "0 to 2"),
     ("server S1 voted_for=S7", 21, "'S7'", "S1, S2, S3"),
     ("server S1; server S1", 12, "'server S1'", "one line for every server"),
-    ("client c1; client c1", 12, "'client c1'", "one set-up line for every client"),
+    ("client c1; client c1", 12, "'client c1'", "one setup line for every client"),
     ("client c1 retry=no", 17, "'no'", "on, off"),
     ("client c1 timeout=0ms", 19, "'0ms'", "above zero"),
-    ("crash S1; server S2", 11, "'server S2'", "before every other directive"),
-    ("crash S1; client c1 retry=off", 11, "'client c1 retry=off'", "before every other directive"),
+    ("crash S1; server S2", 11, "'server S2'", "before all other directives"),
+    ("crash S1; client c1 retry=off", 11, "'client c1 retry=off'", "before all other directives"),
     ("crash S1\x07", 9, "the character U+0007", "printable"),
 ]
 
@@ -113,7 +113,7 @@ FIRST_LINES = [
     ("cluster S1 max_inflight=0", 25, "'0'", "1 to 10,000"),
     ("cluster S1 heartbeat=0us", 22, "'0us'", "150ms"),
     ("cluster S1 election_timeout=0us..5ms", 29, "'0us..5ms'", "150ms..300ms"),
-    ("cluster S1 variant=no_such_thing", 20, "'no_such_thing'", "names of variants"),
+    ("cluster S1 variant=no_such_thing", 20, "'no_such_thing'", "variant names"),
 ]
 
 

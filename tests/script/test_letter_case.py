@@ -57,7 +57,9 @@ def test_quoted_words_keep_their_case() -> None:
 def test_errors_show_the_original_case() -> None:
     with pytest.raises(ScriptError) as caught:
         parse("Cluster s1 s2\nCRSH s1")
-    assert str(caught.value).startswith("<script>:2:1: found 'CRSH': that is no directive; did you mean crash?")
+    assert str(caught.value).startswith(
+        "<script>:2:1: found 'CRSH': that is not a valid directive; did you mean crash?"
+    )
 
 
 def test_formatting_normalizes_the_case() -> None:

@@ -87,4 +87,4 @@ def test_an_ignored_snapshot_is_reported():
     deliver S1>S3 InstallSnapshot"""
     transcript = run(parse(script)).transcript
     assert [line for line in transcript if "ignores" in line] == [transcript[-2]]
-    assert "S3 ignores the snapshot: it reaches to 3, and commitIndex is 4" in transcript[-2]
+    assert "S3 ignores the snapshot: it ends at 3 and commitIndex is 4" in transcript[-2]

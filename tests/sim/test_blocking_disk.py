@@ -47,7 +47,7 @@ def test_turning_the_setting_off_releases_a_server_whose_write_is_unfinished():
 
 def test_a_blocked_leader_cannot_be_made_to_send_a_heartbeat():
     outcome = run(parse(f"{CLUSTER} blocking_disk=on\ntimeout S1; run 1s; disk S1 hang; run 300ms; heartbeat S1"))
-    assert "S1 waits for its disk" in " ".join(outcome.transcript)
+    assert "S1 is waiting for its disk" in " ".join(outcome.transcript)
 
 
 def test_why_names_the_setting():

@@ -67,7 +67,7 @@ def test_a_trace_records_its_edition_and_defaults_to_1():
     del header["edition"]
     older = "\n".join([json.dumps(header), *text.split("\n")[1:]])
     assert read_trace(older).scenario.edition == 1
-    for number, says in ((EDITION + 1, "newer version"), ("two", "no proper 'edition'"), (0, "no proper 'edition'")):
+    for number, says in ((EDITION + 1, "newer version"), ("two", "no valid 'edition'"), (0, "no valid 'edition'")):
         header["edition"] = number
         with pytest.raises(TraceError, match=says):
             read_trace("\n".join([json.dumps(header), *text.split("\n")[1:]]))

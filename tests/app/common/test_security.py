@@ -39,7 +39,7 @@ def test_500_response_has_security_headers_and_hides_the_exception(app: FastAPI)
     answer = Browser(app).get("/broken", headers={"accept": "text/html"})
     assert answer.status_code == 500
     assert answer.headers["Content-Security-Policy"] == POLICY
-    assert "failed, not Raft" in answer.text
+    assert "an Orbital Raft bug" in answer.text
     assert "secret" not in answer.text
 
 

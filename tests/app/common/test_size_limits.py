@@ -78,7 +78,7 @@ def test_each_route_that_takes_a_file_names_its_limit(serve):
 
 def test_an_uploaded_gzip_file_may_have_several_members_but_no_more_content():
     assert len(read_first(gzip.compress(LOG) * 2).verdicts) == 1
-    assert "cut off" in read_first((gzip.compress(LOG) * 2)[:-3]).says
+    assert "truncated" in read_first((gzip.compress(LOG) * 2)[:-3]).says
     says = read_first(gzip.compress(bytes(MAX_LOG_BYTES // 2 + 1), 1) * 2).says
     assert says == "it unpacks to more than 8,388,608 bytes; orbital-raft import takes more, up to 67,108,864"
 
@@ -123,7 +123,7 @@ def test_import_tells_a_large_gzip_file_from_one_that_is_cut_off(tmp_path, monke
     member, path = gzip.compress(LOG), tmp_path / "log.gz"
     # The last file is larger than the limit, and its content is not.
     for content, says in (
-        (member[:-3], "cut off"),
+        (member[:-3], "truncated"),
         (gzip.compress(LOG * 99), "1,000 bytes"),
         (member * 20, "1,000 bytes"),
     ):

@@ -156,7 +156,7 @@ def test_invalid_frame_error_gives_location_and_allowed_values(
 
 def test_bytes_are_parsed_like_text() -> None:
     assert read_frame(b'{"type": "play", "speed": 2}', LIMIT) == Play(type="play", speed=2, auto=False)
-    with pytest.raises(RequestError, match="not JSON"):
+    with pytest.raises(RequestError, match="isn't JSON"):
         read_frame(b"\xff\xfe", LIMIT)
 
 

@@ -82,7 +82,7 @@ def test_the_elections_of_a_server_that_is_cut_off_share_one_line(runs):
         isinstance(each, ElectionStarted) for step in runs["cut off"]["steps"][1:healed] for each in step.events
     )
     assert texts(runs["cut off"], "event")[:3] == [
-        "S1 won the election of term 1.",
+        "S1 won the election for term 1.",
         f"S3 started {count} elections and lost them all.",
         "S1 committed x = 1.",
     ]

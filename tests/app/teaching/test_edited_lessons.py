@@ -120,7 +120,7 @@ def test_grade_finds_the_revision_in_the_data_folder(serve, lessons, tmp_path, c
     assert graded(*data) == (2, "")
     for score, reason in (graded(), graded(*data, "--lesson", LESSON, "--revision", "current")):
         assert score == 0
-        assert "recorded with another revision of the lesson" in reason
+        assert "recorded with a different revision of the lesson" in reason
 
 
 def test_work_survives_while_its_only_revision_is_broken(serve, lessons, monkeypatch) -> None:
@@ -177,7 +177,7 @@ def test_grades_explain_a_run_that_cannot_be_verified(serve, lessons) -> None:
     who.ask("POST", "/api/homework/begin", {"code": homework["code"], "identity": "Ada"}, 201)
     who.ask("POST", f"{path}/files", {"text": trace})
     ((problem,),) = [each["problems"] for each in totals(teacher, path)]
-    assert problem.startswith("Leader election: Not verified: it was recorded with another revision of the lesson")
+    assert problem.startswith("Leader election: Not verified: it was recorded with a different revision of the lesson")
 
 
 def test_an_autograder_carries_earlier_revisions(tmp_path) -> None:

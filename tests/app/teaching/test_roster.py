@@ -160,7 +160,7 @@ def test_deleted_attempt_is_reported_with_the_next_one(serve, students):
     ada = begin(served, homework, "Ada Lovelace")
     vote(enter(ada, homework), "stands")
     delete_on_request(ada, teacher, path_of(homework))
-    assert attempt_notes(restored(served, homework)) == ["1 attempt was deleted by students who have not begun again."]
+    assert attempt_notes(restored(served, homework)) == ["1 attempt was deleted by students who haven't started over."]
     begin(served, homework, "ada  lovelace" if students else "Ada Lovelace")
     begin(served, homework, "Ben", sure=True)
     assert [row["deleted"] for row in teacher.ask("GET", f"{path_of(homework)}/results")["students"]] == [1, 0]
@@ -192,7 +192,7 @@ def test_student_who_picked_the_wrong_name_takes_the_work_along(serve):
     assert wei.refused("PUT", f"{path}/identity", {"identity": "Zed"}) == (409, "not_listed")
     own = wei.ask("PUT", f"{path}/identity", {"identity": "Wei Wang (S2)"})
     assert (own["you"], len(own["taken"]), offered(served, homework)) == ("Wei Wang (S2)", 1, ["Wei Wang"])
-    assert attempt_notes(restored(served, homework)) == ["Wei Wang (S2): began the work as Wei Wang (S1)."]
+    assert attempt_notes(restored(served, homework)) == ["Wei Wang (S2): started the work as Wei Wang (S1)."]
     hand_in(wei, homework)
     assert wei.refused("PUT", f"{path}/identity", {"identity": "Wei Wang (S1)"}) == (409, "identity_fixed")
 

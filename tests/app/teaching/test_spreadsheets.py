@@ -42,5 +42,5 @@ def test_rows_have_line_numbers() -> None:
 
 @pytest.mark.parametrize("rest", ["", "bob,Bob\n", "bob,Bob\n" * 20_000])
 def test_unclosed_quote_is_reported_with_its_line(rest: str) -> None:
-    with pytest.raises(TableError, match=r'^line 3: a " opens a cell, and no " closes it$'):
+    with pytest.raises(TableError, match=r'^line 3: a " opens a cell, but there is no closing "$'):
         read_table('participant,name\nada,Ada\nzoe,"Zoë\n' + rest)

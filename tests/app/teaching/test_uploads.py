@@ -62,7 +62,7 @@ def test_an_upload_gets_the_grades_and_files_of_the_command(served, tmp_path, ca
     assert [(each["file"].split(" > ")[1], each["says"][:27]) for each in grades["unused"]] == [
         ("cleo_3_30_a.trace.jsonl", "Not verified: the signature"),
         ("dev_4_40_a.trace.jsonl", "Not verified: the trace is "),
-        ("dev_4_41_essay.pdf", "This is not a trace, and co"),
+        ("dev_4_41_essay.pdf", "This isn't a trace and do"),
     ]
     # The wrong answer's replay is that of the first try, although the report shows the better one.
     ((answer,),) = (each["wrong"] for each in grades["questions"])

@@ -34,7 +34,9 @@ def test_edit_changes_the_revision_and_errors_include_their_location(serve: Serv
     write_lesson(tmp_path, scenario=replaced(SCENARIO, "eventually: leader = S3", "eventually: leeder = S3"))
     second = httpx.get(address, timeout=PATIENCE_S, verify=NO_CERTIFICATES).json()
     assert second["revision"] != first["revision"]
-    assert second["broken"][0].startswith("04-small/01-first/scenario.md:89:13: found 'leeder': that is no name")
+    assert second["broken"][0].startswith(
+        "04-small/01-first/scenario.md:89:13: found 'leeder': that is not a valid name"
+    )
     page = httpx.get(f"{served.http}/", timeout=PATIENCE_S, verify=NO_CERTIFICATES).text
     assert "04-small/01-first/scenario.md:89:13" in page
     refused = httpx.post(

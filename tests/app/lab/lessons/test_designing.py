@@ -211,7 +211,7 @@ def test_open_design_question_stays_on_its_branch(make_settings: MakeSettings) -
 def test_unknown_design_is_rejected(make_settings: MakeSettings) -> None:
     async def story() -> None:
         room, learner = await room_at_the_choice(make_settings())
-        with pytest.raises(RequestError, match="'luck' is not an answer to what-guards; answers are nothing"):
+        with pytest.raises(RequestError, match="'luck' isn't an answer to what-guards; the answers are nothing"):
             await choose(room, learner, "luck")
         assert done(room) == []
 

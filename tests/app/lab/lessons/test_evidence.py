@@ -65,7 +65,7 @@ def test_a_violation_is_explained_by_the_rule_that_was_left_out():
 
 def test_a_condition_that_was_true_already_points_back_to_its_event():
     found = evidence_at_end(played(LED.format("") + "client c1 put x 1\nsettle"), "leader = S1")
-    assert found.headline.startswith("S1 won the election of term 1")
+    assert found.headline.startswith("S1 won the election for term 1")
     assert found.verdict.rule == "wins_election"
 
 

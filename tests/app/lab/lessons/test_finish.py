@@ -116,7 +116,7 @@ def test_every_round_is_in_figure_2_except_reads_and_membership():
 
 def test_the_finish_says_what_it_does_not_show_and_lists_no_missed_questions(client):
     page = client.get("/recap/invent-raft").text
-    assert "evidence, and no proof" in page
+    assert "evidence, not proof" in page
     assert "No round covers the 10 rules with a dash" in page
     assert "recap-result" not in page
 

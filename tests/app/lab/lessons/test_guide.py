@@ -67,7 +67,7 @@ def test_open_question_blocks_playback_until_answered(make_settings: MakeSetting
                 await ask(room, learner, **frame)
             assert raised.value.where == held.id
         assert [frame["because"] for frame in news(learner.cursor) if frame["type"] == "pace"] == ["question"]
-        with pytest.raises(RequestError, match="is not an answer"):
+        with pytest.raises(RequestError, match="isn't an answer"):
             await ask(room, learner, type="answer", request=1, question=held.id, choice="nonsense")
         await ask(room, learner, type="answer", request=1, question=held.id, choice=None)
         with pytest.raises(RequestError, match="already answered"):

@@ -146,7 +146,7 @@ async def test_a_skipped_question_lets_the_run_continue_and_can_be_answered_late
     await ask(player.room, player.viewer, type="finish")
     assert (player.progress.step, player.room.clock.playing) == (3, False)
     assert {each.id: each.state for each in graded(player).answers}["is-longest-best"] == "skipped"
-    with pytest.raises(RequestError, match="not open"):
+    with pytest.raises(RequestError, match="isn't open"):
         await ask(player.room, player.viewer, type="skip_question", request=3, question="is-longest-best")
 
     await player.restart(2)

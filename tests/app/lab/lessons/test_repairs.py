@@ -83,7 +83,7 @@ async def test_a_difference_is_told_without_the_words_of_figure_2(make_settings,
         if difference := player.repair.repair.test.difference:
             told = f"{difference.before} {difference.now} {difference.why}"
             assert not re.search(r"ind(ex|ices)|configuration|c1|[a-z][A-Z]|[<>]", told)
-            assert "not happen" not in told
+            assert not re.search(r"n(o|')t happen", told)
 
 
 @story
@@ -93,11 +93,11 @@ async def test_each_way_to_change_the_cluster_says_whom_the_leader_needs(make_se
         "single": "The list changed by only one server, so S1 needs 3 of 4.",
         "quickly": "The list changed by only one server, so S1 needs 3 of 4.",
         "joint": "S1 needs two majorities: 2 of 3 on the old list, and 3 of 5 on the new.",
-        "union": "S1 keeps both lists, and counts them as one: it needs 3 of 5.",
+        "union": "S1 keeps both lists and counts them as one: it needs 3 of 5.",
     }.items():
         await player.choose_repair(option)
         difference = player.repair.repair.test.difference
-        assert difference.before == "S1 switched straight to the new list, where any 3 of 5 decide."
+        assert difference.before == "S1 switched straight to the new list, where any 3 of 5 can decide."
         assert difference.now == now
 
 

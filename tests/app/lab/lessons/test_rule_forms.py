@@ -167,7 +167,7 @@ async def test_a_stalled_disk_does_not_break_an_accepted_rule(make_settings):
 async def test_the_reason_for_a_missing_vote_names_the_voter(make_settings):
     player = await Player.at_the_repair(make_settings, "the-crash")
     await player.choose_repair("disk+disk+saved/attack/disk+disk+at-once")
-    assert player.repair.repair.test.difference.why == "S2 sends nothing until its disk has finished."
+    assert player.repair.repair.test.difference.why == "S2 sends nothing until its disk write finishes."
     assert sum("get x" in move for move in moves_of(player)) == 1
 
 

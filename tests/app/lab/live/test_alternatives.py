@@ -62,8 +62,8 @@ def directives_of(room):
         ("crash S1; run 1s", "start an election", None, "crash S1", "S1 still leads term 1, and S"),
         ("crash S1; run 1s; restart S1", "start an election", None, "crash S1", "possible: S1 restarted from its"),
         ("cut S1>S2; run 1ms; isolate S2; run 1s", "S2 start an election", None, "cut S1>S2", "it happens anyway, at"),
-        ("crash S1; crash S2; run 1s", "S3 not won", "S3", "crash S2", "leads term 2"),
-        ("pause S1; timeout S2; settle", "S2 lead", None, "timeout S2", "S2 is a follower in term 1"),
+        ("crash S1; crash S2; run 1s", "hasn't S3 won", "S3", "crash S2", "leads term 2"),
+        ("pause S1; timeout S2; settle", "is S2 the leader", None, "timeout S2", "S2 is a follower in term 1"),
         (
             "pause S1; run 1s; resume S1; run 5s; timeout S3; run 1s",
             "S1 step down",
@@ -72,17 +72,17 @@ def directives_of(room):
             "S3 leads term 2",
         ),
         ("isolate S3; run 2s", "term so high", "S3", "isolate S3", "S3 is a follower in term 1"),
-        ("cut S1>S2; crash S1; run 1s", "S2 not started", "S2", "crash S1", "S2 leads term 2"),
+        ("cut S1>S2; crash S1; run 1s", "hasn't S2 started", "S2", "crash S1", "S2 leads term 2"),
         (
             f"isolate S1; {WRITE}",
-            "x = 1 not committed",
+            "isn't x = 1 committed",
             "S1:2",
             "isolate S1",
             "x = 1 is committed and is on S1, S2 and",
         ),
-        (f"isolate S1; {WRITE}", "not been answered", None, "isolate S1", "S1 says OK to “write x = 1”."),
-        (f"cut S1-S2; isolate S1; {WRITE}", "not been answered", None, "cut S1-S2", "“write x = 1” still waits"),
-        (f"isolate S3; {WRITE}; {READ}", "old value", None, "isolate S3", "the read returns 1"),
+        (f"isolate S1; {WRITE}", "been answered", None, "isolate S1", "S1 says OK to “write x = 1”."),
+        (f"cut S1-S2; isolate S1; {WRITE}", "been answered", None, "cut S1-S2", "“write x = 1” is still waiting"),
+        (f"isolate S3; {WRITE}; {READ}", "stale value", None, "isolate S3", "the read returns 1"),
     ],
 )
 @story
@@ -110,7 +110,7 @@ async def test_a_watcher_previews_the_other_run_without_changing_the_room(make_s
     room, viewer, _ = await open_room(make_settings, LOSS)
     asked, steps = await find_decision(room, viewer), room.steps_taken
     reply = await ask(room, room.enter("watch"), type="preview", **asked)
-    assert reply["says"].startswith("With Raft's rule, S3 does not win term 2, and x = 1 is committed")
+    assert reply["says"].startswith("With Raft's rule, S3 doesn't win term 2, and x = 1 is committed")
     playback = reply["playback"]
     assert playback["says"] == "With Raft's rule, S2 refused to vote for S3."
     assert playback["steps"][0]["position"] == playback["decision"] == playback["start"]["position"] + 1
@@ -155,9 +155,9 @@ async def test_a_search_lets_other_tasks_run_and_serves_all_who_ask(make_setting
 @story
 async def test_an_earlier_write_of_the_same_value_is_not_taken_for_the_one_in_question(make_settings):
     room, viewer, _ = await open_room(make_settings, f"{WRITE}; crash S2; isolate S2; crash S3; {WRITE}")
-    asked, actions = await find_answer(room, viewer, "x = 1 not committed", "S1:3")
+    asked, actions = await find_answer(room, viewer, "isn't x = 1 committed", "S1:3")
     reply = await ask(room, viewer, type="preview", **asked, action=actions["crash S2"])
-    assert "x = 1 is neither committed nor confirmed to the client" in reply["says"]
+    assert "x = 1 is neither committed nor acknowledged to the client" in reply["says"]
 
 
 @story
@@ -226,7 +226,7 @@ async def test_the_other_run_waits_for_the_prediction_that_it_would_give_away(ma
     with pytest.raises(RequestError, match="next question first"):
         await ask(room, viewer, type="preview", **asked)
     await player.follow(1)
-    assert "S4 does not win term 3" in (await ask(room, viewer, type="preview", **asked))["says"]
+    assert "S4 doesn't win term 3" in (await ask(room, viewer, type="preview", **asked))["says"]
 
 
 @pytest.mark.slow

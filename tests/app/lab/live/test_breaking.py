@@ -155,7 +155,7 @@ def test_rulebook_lists_every_rule_and_variant_once() -> None:
     ("title", "asks"),
     [
         ("Does {node.name} grant its vote?", "Does a server grant its vote?"),
-        ("What becomes of {node.name}'s log?", "What becomes of a server's log?"),
+        ("What happens to {node.name}'s log?", "What happens to a server's log?"),
         ("May {node.name} hand over to {target.name}?", "May a server hand over to another?"),
         ("Does {node.name} win term {node.current_term}?", "Does a server win the term?"),
     ],

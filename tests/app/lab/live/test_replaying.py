@@ -120,7 +120,7 @@ def test_diverging_trace_is_shown_up_to_the_difference(
     ("text", "status", "code", "says"),
     [
         ("", 422, "bad_trace", "line 1"),
-        ("hello", 422, "bad_trace", "not an Orbital Raft trace"),
+        ("hello", 422, "bad_trace", "isn't an Orbital Raft trace"),
         ('{"type":"header"}', 422, "bad_trace", "format"),
         ("x" * (MAX_TRACE + 1), 413, "too_large", "too large"),
     ],

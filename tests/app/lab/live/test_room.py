@@ -38,7 +38,7 @@ def test_impossible_intervention_is_refused_without_side_effects(make_settings: 
         await intervene(room, teacher, "crash S1")
         answer = await intervene(room, teacher, "crash S1")
         assert answer["type"] == "refused"
-        assert (answer["rule"], answer["says"]) == ("not_running", "S1 is stopped already.")
+        assert (answer["rule"], answer["says"]) == ("not_running", "S1 is already stopped.")
         assert room.branch.last_position == 1
         past = await intervene(room, teacher, "restart S1", 0)
         assert past["rule"] == "already_up"
@@ -53,15 +53,15 @@ def test_impossible_intervention_is_refused_without_side_effects(make_settings: 
         ({"type": "intervene", "directive": "crush S1"}, "bad_directive", "did you mean crash"),
         ({"type": "intervene", "directive": "cut S1"}, "bad_directive", "Found"),
         ({"type": "intervene", "directive": "crash S1; crash S2"}, "bad_directive", "Found"),
-        ({"type": "intervene", "directive": "cluster S1 S2"}, "bad_directive", "exists already"),
+        ({"type": "intervene", "directive": "cluster S1 S2"}, "bad_directive", "already exists"),
         ({"type": "intervene", "directive": "never leaders > 1"}, "not_here", "works only in a script file"),
-        ({"type": "intervene", "directive": "crash S1", "position": 99}, "unknown_position", "has not reached"),
+        ({"type": "intervene", "directive": "crash S1", "position": 99}, "unknown_position", "hasn't reached"),
         ({"type": "intervene", "directive": "crash S1", "branch": "Z"}, "unknown_branch", "'Z'"),
-        ({"type": "seek", "branch": "main", "position": 5}, "unknown_position", "has not reached"),
+        ({"type": "seek", "branch": "main", "position": 5}, "unknown_position", "hasn't reached"),
         ({"type": "select_branch", "branch": "A"}, "unknown_branch", "'A'"),
         ({"type": "rename_branch", "branch": "main", "name": " "}, "bad_name", "needs a name"),
         ({"type": "rename_branch", "branch": "main", "name": "a\u0007"}, "bad_name", "needs a name"),
-        ({"type": "resume", "branch": "main", "position": 7}, "unknown_position", "has not reached"),
+        ({"type": "resume", "branch": "main", "position": 7}, "unknown_position", "hasn't reached"),
         ({"type": "explain", "branch": "main", "position": 0, "server": "S9"}, "unknown_server", "no S9"),
         ({"type": "answer", "question": "who", "choice": None}, "no_question", "no lesson"),
     ],
@@ -403,7 +403,7 @@ def test_branch_can_be_forked_without_an_intervention(make_settings: MakeSetting
         assert (told["type"], told["branch"], told["position"]) == ("accepted", "A", 12)
         at_the_edge = await ask(room, learner, type="fork", request=3, branch="main", position=20)
         assert (at_the_edge["branch"], at_the_edge["position"]) == ("B", 20)
-        with pytest.raises(RequestError, match="has not reached position 21"):
+        with pytest.raises(RequestError, match="hasn't reached position 21"):
             await ask(room, learner, type="fork", request=4, branch="main", position=21)
 
     asyncio.run(story())

@@ -88,7 +88,7 @@ def test_a_server_that_is_down_can_be_elected_only_after_a_restart(client, down,
     assert answer["says"].startswith(says)
     assert [each["server"] for each in answer["candidates"] if each["can_win_now"]] == now
     assert [each["server"] for each in answer["candidates"] if each["can_win"]] == ["S1", "S2"]
-    assert ("cannot win now" in answer["candidates"][0]["says"]) == ("S1" not in now)
+    assert ("can't win now" in answer["candidates"][0]["says"]) == ("S1" not in now)
 
 
 @pytest.mark.slow

@@ -28,7 +28,7 @@ def test_the_first_line_counts_votes_copies_and_confirmations():
     assert lines(REQUESTS + "isolate S1; client c1 put x 3; run 50ms") == [
         "S1 asks for votes in term 1.",
         "S1 has 2 of the 3 votes that it needs.",
-        "S1 won the election of term 1.",
+        "S1 won the election for term 1.",
         "S1 added x = 2 to its log.",
         "2 of 5 have stored x = 2, as far as S1 knows. It needs 3.",
         "S1 committed x = 2.",
@@ -49,7 +49,7 @@ def test_a_vote_that_is_kept_for_ever_is_not_dated_to_the_new_term():
 def test_a_refusal_replaces_the_count_only_where_the_run_has_stopped():
     script = TYPED + "timeout S3; settle"
     assert lines(script) == ["S3 asks for votes in term 5.", "S3 has 1 of the 2 votes that it needs."]
-    refusal = "S1 refused to vote for S3 in term 5. S3's last entry is term 1, S1's is term 4."
+    refusal = "S1 refused to vote for S3 in term 5. S3's last entry is from term 1, but S1's is from term 4."
     assert refusal in lines(script, playing=False)
     assert "last entry" not in " ".join(lines(script, playing=False, awaitsAnswer=True))
 

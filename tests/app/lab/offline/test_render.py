@@ -131,7 +131,7 @@ def test_tampered_trace_is_rendered_up_to_the_difference(make_settings: MakeSett
     told = tell(recording)
     assert recording.difference is not None
     assert told.difference == recording.difference
-    assert recording.difference.says == "'crash S1' had another effect"
+    assert recording.difference.says == "'crash S1' had a different effect"
     assert steps_of(lines_of(told))[-1]["position"] == recording.difference.position
     assert tell(recording_of_trace(read_trace(text), "story", None)).difference is None
 

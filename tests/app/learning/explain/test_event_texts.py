@@ -51,20 +51,32 @@ server S2 term=1 log=1
 timeout S1; run 40ms
 """
 AGREES = {
-    "old term": (("current_term", "newer_term"), r"is in term (\d+) already", r"^\d+ [<≤] {0}\b"),
-    "already voted": (("one_vote",), r"has (voted for S\d in term \d+)|(still belongs to S\d)", "{0} already|{1}$"),
+    "old term": (("current_term", "newer_term"), r"is already in term (\d+)", r"^\d+ [<≤] {0}\b"),
+    "already voted": (
+        ("one_vote",),
+        r"has (voted for S\d in term \d+)|(still belongs to S\d)",
+        "already {0}|{1}$",
+    ),
     "log is behind": (
         ("up_to_date",),
-        r"is term (\d+), S\d's is term (\d+)|committed entry (\d+)",
+        r"is from term (\d+), but S\d's is from term (\d+)|committed entry (\d+)",
         r"term (is )?{0}\b.*'s (is )?(\(term )?{1}\b|commitIndex {2}$",
     ),
-    "log is shorter": (("up_to_date",), r"index (\d+), S\d's at index (\d+)", r"index (is )?{0}\b.*(index|'s) {1}\b"),
+    "log is shorter": (
+        ("up_to_date",),
+        r"index (\d+), but S\d's ends at index (\d+)",
+        r"index (is )?{0}\b.*(index|'s is|'s) {1}\b",
+    ),
     "logs are equal": (("up_to_date",), "logs are equal", r"(\(.*?\)), no newer than S\d's \1"),
-    "not this log": (("up_to_date",), r"By its rule, (S\d) refuses", r"\), {0}'s is"),
-    "not a member": (("current_term",), "is not in S.'s configuration", "not one of|who the members are"),
-    "leader is alive": (("leader_gone",), "(heard) from a leader|is the (lead)er", "it {0} its leader|{1}s itself"),
+    "not this log": (("up_to_date",), r"Under its rule, (S\d) refuses", r"\), {0}'s is"),
+    "not a member": (("current_term",), "isn't in S.'s configuration", "isn't one of|who the members are"),
+    "leader is alive": (
+        ("leader_gone",),
+        "(heard) from a leader|is the (lead)er",
+        "it {0} from its leader|is the {1}er$",
+    ),
     "entries missing": (("prev_log_index",), r"no entry (\d+)\.", "prevLogIndex {0} >"),
-    "logs differ": (("prev_log_term",), r"no entry (\d+) of term (\d+)", "at {0} does not have prevLogTerm {1}$"),
+    "logs differ": (("prev_log_term",), r"no entry (\d+) from term (\d+)", "at {0} doesn't have prevLogTerm {1}$"),
 }
 """For each short reason: the clauses that Why may cite, the shown sentence, and Why's sentence with the same values."""
 

@@ -50,7 +50,7 @@ def test_the_chain_leads_from_a_timer_to_a_leader(make_settings: MakeSettings) -
         room = await played(make_settings, "cluster S1 S2 S3 seed=7", "run until leader != none")
         step = find(room, happened.BecameLeader)
         told = why(room, step.position)
-        assert told.headline.startswith(f"S{step.cause.server} won the election of term ")
+        assert told.headline.startswith(f"S{step.cause.server} won the election for term ")
         assert "2 of the 2 needed" in told.text
         kinds = [link.kind for link in told.chain]
         assert kinds[0] == "timer"
@@ -78,7 +78,7 @@ def test_duplicate_decisions_are_listed_once(make_settings: MakeSettings) -> Non
         (("timeout S1",), "S2", "RequestVote from S1 is on its way."),
         (("crash S2", "timeout S1"), "S2", "S2 is stopped."),
         (("pause S2", "timeout S1"), "S2", "S2 is paused"),
-        (("set timers=manual",), "S3", "fire only by hand"),
+        (("set timers=manual",), "S3", "expire only when you trigger them"),
         (("cut S1-S3",), "S2", "Its election timer has 0."),
     ],
 )

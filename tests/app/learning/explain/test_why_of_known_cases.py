@@ -46,16 +46,16 @@ def test_removed_candidate_explanation_cites_its_configuration() -> None:
     outcome = played("leader_of_two_removes_itself")
     # S1 has removed itself, does not know that this is committed, and was deposed by S2.
     first, again = [why(outcome, position).text for position in positions(outcome, happened.ElectionStarted, 1)]
-    assert "Does its configuration let it stand? Yes: its configuration is S1 and S2" in first
-    assert "Yes: S2, its latest, is without it, but may not be committed yet" in again
+    assert "Does its configuration let it be a candidate? Yes: its configuration is S1 and S2" in first
+    assert "Yes: its latest configuration, S2, excludes it but may not be committed yet" in again
 
 
 def test_counted_servers_are_listed_by_name() -> None:
     outcome = played("leader_of_two_removes_itself")
     told = why(outcome, positions(outcome, happened.ConfigurationAppended, 1)[0])
-    assert "that of index 2" in told.text
+    assert "the one at index 2" in told.text
     said = {verdict.rule: (verdict.value, verdict.clauses[-1].says) for verdict in told.verdicts}
-    assert said["counted_servers"] == ("S2", "S2: the voters; S1 is not one of them and does not count itself")
+    assert said["counted_servers"] == ("S2", "S2: the voters; S1 isn't one of them and doesn't count itself")
     assert said["next_configuration"] == ("S2", "S2")
     assert said["may_commit"][1] == "index 2 is on 0 of the 1 needed: no server"
 
@@ -83,7 +83,7 @@ def test_wiped_follower_explanation_suggests_removing_and_re_adding_it() -> None
     assert told.headline == "AppendEntriesReply from S3 arrived at S1."
     assert told.text == (
         "Does the refusal say anything new? No: S3 has acknowledged index 2. Either this refusal is late, or S3 has "
-        "lost its disk: then remove S3 and add it again (Figure 2)."
+        "lost its disk. In that case, remove S3 and add it again (Figure 2)."
     )
 
 
@@ -104,7 +104,7 @@ def test_hung_or_full_disk_is_explained() -> None:
     ]
     waits = "May S1 send its AppendEntries now? No: the log is on disk up to 1 of 2; this message waits for the rest"
     assert why(outcome, asked[0]).text.endswith(f"S1's disk hangs. {waits} (Figure 2).")
-    assert "S1's disk is full: it takes no more writes. May S1 send" in why(outcome, asked[-1]).text
+    assert "S1's disk is full and can't accept writes. May S1 send" in why(outcome, asked[-1]).text
     # The leader still sends heartbeats, so no other server starts an election.
     beat = next(
         step.position

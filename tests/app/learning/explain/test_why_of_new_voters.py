@@ -30,4 +30,4 @@ def test_explanation_notes_that_new_voters_count_immediately(change: str) -> Non
     told = explain(session, session.main, position, None, 1)
     [clause] = [clause for verdict in told.verdicts for clause in verdict.clauses if clause.id == "caught_up"]
     assert clause.section == "diss. 4.2.1"
-    assert clause.says == "not asked here: they count at once; in the dissertation they first catch up"
+    assert clause.says == "not checked: they count right away; in the dissertation they catch up first"

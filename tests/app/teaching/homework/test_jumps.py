@@ -98,7 +98,7 @@ def test_a_late_answer_gets_its_verdict_but_no_points_even_after_starting_over(s
         student.do(student.play)
     goals = sum(goal.points for goal in student.scenario.goals if goal.id in student.goals)
     assert student.score() == first.points + goals
-    assert "after its outcome had been shown" in student.person.client.get(f"{student.path}/report").text
+    assert "after its outcome was shown" in student.person.client.get(f"{student.path}/report").text
 
 
 @pytest.mark.slow
@@ -144,7 +144,7 @@ def test_nothing_that_a_student_can_read_names_the_outcome_of_an_open_question(s
     secrets += ["Any two majorities have a server in common", "Three servers are up", "has not heard of term"]
     for name, text in texts.items():
         assert steps[0].goals[0].title in text, name
-        assert "A goal of step 6" in text, name
+        assert "A goal in step 6" in text, name
         assert [each for each in secrets if each in text] == [], name
 
 
@@ -157,7 +157,7 @@ def test_the_page_of_a_trace_shows_the_step_that_a_student_has_jumped_to(served)
     page, _ = page_of_trace(read_trace(trace), trace, "run")
     recording = gzip.decompress(b64decode(RECORDING.search(page.encode())[1])).decode()
     assert "The older leader steps down" in recording
-    assert "A goal of step" not in recording
+    assert "A goal in step" not in recording
 
 
 def test_skipped_goals_are_counted_as_skipped_until_they_are_played(served):

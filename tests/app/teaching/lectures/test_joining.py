@@ -151,7 +151,7 @@ def test_names_are_normalized_and_made_unique() -> None:
             read_name(bad)
     with pytest.raises(RequestError) as caught:
         read_name("x" * 41)
-    assert caught.value.says == "This has 41 characters; at most 40 are allowed."
+    assert caught.value.says == "This is 41 characters long; at most 40 are allowed."
     assert distinct("Ben", ["Ada"]) == "Ben"
     assert distinct("ben", ["Ben", "Ben (2)"]) == "ben (3)"
     assert len(distinct("x" * 40, ["x" * 40])) == 40

@@ -69,7 +69,7 @@ def test_the_majority_of_each_choice_can_be_right_although_every_student_is_wron
     assert (tested.chosen, tested.state) == (wrong_in(), "right")
     assert lecture.ballots("right") == [False, False, False, None]
     assert lecture.ballots("marked") == [blanks[2], blanks[3], blanks[6], None]
-    assert lecture.ballots("feedback")[0].startswith("A confirmed write is lost.")
+    assert lecture.ballots("feedback")[0].startswith("An acknowledged write is lost.")
     assert not lecture.owner.whole()["lesson"]["questions"][0]["graded"]
 
 

@@ -63,7 +63,7 @@ def open_class(
     """Create a class with the instructor key and return its dashboard."""
     page.goto(f"{server.url}/classroom")
     page.get_by_role("combobox", name="First scenario").select_option(label=lesson)
-    page.get_by_role("textbox", name="Name of the lecture").fill(title)
+    page.get_by_role("textbox", name="Lecture name").fill(title)
     page.get_by_role("textbox", name="Your name").fill(PRESENTER)
     if students:
         page.get_by_text("Roster", exact=True).first.click()

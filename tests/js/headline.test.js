@@ -66,7 +66,7 @@ function news(events, state = cluster({ S2: LEADER }), more = {}) {
 
 Deno.test("an election stays the news through heartbeats and the commit of its no-op", () => {
   assert.deepEqual(news([WINS, HEARTBEAT, commits("S2", 1), HEARTBEAT]), {
-    says: "S2 won the election of term 2.",
+    says: "S2 won the election for term 2.",
     position: 1,
     alarming: false,
   });
@@ -74,8 +74,8 @@ Deno.test("an election stays the news through heartbeats and the commit of its n
 
 Deno.test("the news names a leader that has not heard of its successor", () => {
   const state = cluster({ S1: { role: "leader", term: 1 }, S2: LEADER });
-  assert.equal(news([WINS], state).says, "S2 won the election of term 2. S1 doesn't know yet.");
-  assert.equal(news([WINS], state, { awaitsAnswer: true }).says, "S2 won the election of term 2.");
+  assert.equal(news([WINS], state).says, "S2 won the election for term 2. S1 doesn't know yet.");
+  assert.equal(news([WINS], state, { awaitsAnswer: true }).says, "S2 won the election for term 2.");
 });
 
 Deno.test("a commit is news when the leader decides it, and not again for each follower", () => {
@@ -193,7 +193,7 @@ Deno.test("a refusal is news only until its election is decided", () => {
   /** @type {Event} */
   const refusal = { kind: "VoteRefused", server: "S3", candidate: "S5", term: 2 };
   assert.equal(news([refusal]).position, 1);
-  assert.equal(news([WINS, refusal]).says, "S2 won the election of term 2.");
+  assert.equal(news([WINS, refusal]).says, "S2 won the election for term 2.");
 });
 
 Deno.test("refused entries are news only until the follower's log changes", () => {
@@ -217,7 +217,7 @@ Deno.test("a pre-vote is news only until its server is a follower again", () => 
   /** @type {Event} */
   const asks = { kind: "PreVoteStarted", server: "S3", term: 3 };
   assert.match(news([WINS, asks], cluster({ S2: LEADER, S3: { role: "pre_candidate" } })).says, /could win/);
-  assert.equal(news([WINS, asks]).says, "S2 won the election of term 2.");
+  assert.equal(news([WINS, asks]).says, "S2 won the election for term 2.");
 });
 
 Deno.test("a discarded command that the leader has too is not announced as discarded", () => {
@@ -251,7 +251,7 @@ Deno.test("while the user steps by hand, every step has a sentence with its reas
   const steps = [{ position: 1, cause: { kind: "message", says: "", message }, events, delta: {} }];
   assert.equal(
     news([], undefined, { steps, position: 1, stepping: true }).says,
-    "S2 refused the entries of S1. S2 is in term 2 already.",
+    "S2 refused S1's entries. S2 is already in term 2.",
   );
   /** @type {Event} */
   const vote = { kind: "VoteGranted", server: "S3", candidate: "S2", term: 2 };

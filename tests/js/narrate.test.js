@@ -60,7 +60,7 @@ Deno.test("the most important event comes first, and minor events are omitted", 
     { kind: "VoteCounted", server: "S5", voter: "S1", term: 2, granted: true, votes: 3, needed: 3 },
     { kind: "BecameLeader", server: "S5", term: 2, votes: ["S5", "S1"] },
   ]));
-  assert.equal(told[0], "S5 won the election of term 2.");
+  assert.equal(told[0], "S5 won the election for term 2.");
   assert.ok(!told.some((sentence) => sentence.includes("disk")));
 });
 

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { setPhrases, translate } from "../../static/js/raft/phrases.js";
 
 const VOTED = {
-  says: "S1 voted for S2 and for S3 in term 4.",
+  says: "S1 voted for both S2 and S3 in term 4.",
   said: { key: "found.voted_twice", values: { server: "S1", first: "S2", second: "S3", term: 4 } },
 };
 

@@ -20,7 +20,7 @@ def test_the_panel_has_the_cures_for_a_removed_server_that_will_depose_the_leade
     lab = Lab(page).enter(server.url, f"{THREE}; timeout S1; run 100ms; remove S3; run 60ms")
     lab.situation.get_by_role("button", name="Why no progress?").click()
     panel = page.get_by_role("region", name="Diagnosis")
-    expect(panel).to_contain_text("Leaders do not last. S3 was removed from the cluster.")
+    expect(panel).to_contain_text("Leaders don't last. S3 was removed from the cluster.")
     cures = panel.get_by_role("button", name="Try that")
     expect(cures).to_have_count(3)
     cures.first.click()

@@ -134,7 +134,7 @@ def test_dragged_servers_move_no_other_and_stay_through_an_answer_another_run_an
     before = places(lab)
     lab.client.get_by_role("button", name="waiting for S1").click()
     why = lab.inspector.get_by_role("tabpanel", name="Why")
-    why.get_by_role("button", name="Why is x = 1 not committed?").click()
+    why.get_by_role("button", name="Why isn't x = 1 committed?").click()
     assert places(lab) == before
     why.get_by_role("button", name="What if I hadn't?").first.click()
     expect(page.locator("[data-other-run]")).to_have_count(1)

@@ -20,7 +20,7 @@ def term(serve):  # noqa: F811
 def test_old_tab_does_not_undo_what_others_have_saved(page, watch, term):
     def save_after_refusal(label, text):
         staff.press("Save")
-        expect(page.get_by_text("Somebody has changed these settings in the meantime.")).to_be_visible()
+        expect(page.get_by_text("Somebody else changed these settings in the meantime.")).to_be_visible()
         assert "409" in watch.errors.pop()
         page.reload()
         page.get_by_label(label).fill(text)
@@ -64,7 +64,7 @@ def test_comment_from_an_old_tab_does_not_remove_a_corrected_score(page, watch, 
     correct(term, project, ada, 11)
     page.get_by_label("Comment", exact=True).fill("Well done")
     staff.press("Save")
-    expect(page.get_by_role("dialog")).to_contain_text("Somebody has changed this grade in the meantime.")
+    expect(page.get_by_role("dialog")).to_contain_text("Somebody else just changed this grade.")
     assert "409" in watch.errors.pop()
     staff.press("Cancel")
     staff.press("Correct or comment: Project")
@@ -165,7 +165,7 @@ def test_old_tab_does_not_restore_the_settings_of_single_homework(page, term, wa
     term.admin.ask("PATCH", path, {"due": due})
     term.admin.ask("PATCH", f"{path}/weights", {"total": 20})
     StaffPage(page).press("Save")
-    expect(page.get_by_text("Somebody has changed these settings")).to_be_visible()
+    expect(page.get_by_text("Somebody else changed these settings")).to_be_visible()
     assert "409" in watch.errors.pop()
 
     page.reload()

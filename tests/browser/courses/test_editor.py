@@ -47,7 +47,7 @@ def write(page: Page) -> None:
     expect(page.get_by_text("Students who answer “No” will be marked wrong")).to_be_visible()
     expect(page.get_by_text("Fill this in.")).to_have_count(0)
     page.get_by_role("button", name="Publish").click()
-    expect(page.get_by_text("This cannot be published yet")).to_be_visible()
+    expect(page.get_by_text("This can't be published yet")).to_be_visible()
     expect(page.get_by_label("Title", exact=True)).to_be_focused()
     expect(page.get_by_text("6 problems to fix")).to_be_visible()
     expect(page.get_by_label("Heading")).to_have_accessible_description("Fill this in.")

@@ -87,7 +87,7 @@ def test_a_course_links_a_scenario_and_receives_scores(course: Open, school: Sch
     catalogue = teacher.frame_locator("iframe")
     catalogue.get_by_label("What they do").select_option("every-kind/pick-a-server")
     expect(catalogue.get_by_text("from the lab's log editor")).to_contain_text("Who can win?")
-    catalogue.get_by_label("Name of the link").fill("Who refuses?")
+    catalogue.get_by_label("Link name").fill("Who refuses?")
     catalogue.get_by_role("button", name="Add to the course").click()
     catalogue.get_by_role("link", name="Back to the course").click()
     teacher.get_by_role("link", name="Who refuses?").click()

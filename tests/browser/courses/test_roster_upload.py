@@ -76,7 +76,7 @@ def test_withdrawals_are_decided_one_by_one_in_a_current_preview(page, own_serve
     course = page.url.partition("#")[0].replace("/courses/", "/api/courses/")
     assert page.request.post(f"{course}/students", data={"name": "Gus New"}).ok
     owner.press("Save the roster")
-    expect(dialog.get_by_role("alert")).to_contain_text("have changed since this preview")
+    expect(dialog.get_by_role("alert")).to_contain_text("has changed since this preview")
     dialog.get_by_label("Drop Gus New").check()
     wait_for_list(page)
     owner.press("Save the roster")

@@ -153,7 +153,7 @@ def test_why_explains_servers_and_events(story: Path, alone: OfflinePage) -> Non
     keys.press("Alt+2")
     alone.to_the_end()
     keys.press("4")
-    expect(alone.why()).to_have_text("Why does S2 lead?")
+    expect(alone.why()).to_have_text("Why is S2 the leader?")
     expect(lab.inspector).to_contain_text(re.compile("Why (did|is) S4 "))
     server = lab.server("S5")
     server.click()

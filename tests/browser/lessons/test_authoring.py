@@ -45,7 +45,9 @@ def test_changes_and_errors_are_reported_while_the_lesson_is_open(page: Page, wr
     expect(strip).to_contain_text("The check found no problems.")
     change(lessons, "title: A refusal", "titel: A refusal")
     expect(strip).to_contain_text("It can no longer be opened:")
-    expect(strip.get_by_role("listitem")).to_contain_text("scenario.md:10:1: found 'titel': that is no field of a step")
+    expect(strip.get_by_role("listitem")).to_contain_text(
+        "scenario.md:10:1: found 'titel': that is not a valid field of a step"
+    )
     change(lessons, "titel: A refusal", "title: Nobody has to vote")
     expect(strip).to_contain_text("The lesson has changed. The check found no problems.")
     strip.get_by_role("link", name="Open it again").click()
@@ -61,7 +63,7 @@ def test_a_broken_lesson_shows_its_error_and_opens_once_fixed(
     change(lessons, "eventually: leader = S3", "eventually: leeder = S3")
     page.goto(f"{writing.url}{ADDRESS}")
     says = page.get_by_role("main").get_by_role("listitem").filter(has_text="leeder")
-    expect(says).to_contain_text("scenario.md:33:13: found 'leeder': that is no name")
+    expect(says).to_contain_text("scenario.md:33:13: found 'leeder': that is not a valid name")
     watch.errors.clear()
     change(lessons, "leeder", "leader")
     page.get_by_role("link", name="Try again").click()

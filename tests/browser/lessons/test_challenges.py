@@ -152,7 +152,7 @@ def test_homework_without_problems_offers_the_challenge_without_points(page: Pag
     expect(lab.lesson.get_by_role("button", name="Solve the problem")).to_have_count(0)
     with page.expect_popup() as opened:
         lab.lesson.get_by_role("link", name="Optional problem (no points)").click()
-    expect(opened.value.get_by_text("carries no points")).to_be_visible()
+    expect(opened.value.get_by_text("isn't worth any points")).to_be_visible()
     expect(opened.value.locator(".problem")).to_have_attribute("data-state", "open")
     expect(opened.value.get_by_role("link", name="Lesson recap")).to_have_count(0)
 

@@ -131,7 +131,7 @@ def test_a_class_sees_each_question_with_its_own_picture_in_any_order_of_jumps(n
 def test_present_from_here_asks_for_the_key_and_a_lecture_on_metrics_begins_with_its_charts(page, server):
     page.goto(f"{server.url}/scenario/raft-in-practice/dials-no-rest")
     page.get_by_role("link", name="Present from here").first.click()
-    expect(page.get_by_label("Name of the lecture")).to_be_focused()
+    expect(page.get_by_label("Lecture name")).to_be_focused()
     page.keyboard.type("Tuesday group")
     page.get_by_label("Your name").fill("Presenter")
     page.get_by_label("Instructor key").fill(server.instructor_key)

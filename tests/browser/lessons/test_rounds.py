@@ -77,7 +77,7 @@ def test_a_round_is_played_with_the_learners_own_moves(new_context, server, fram
     assert not violations_in_both_themes(page)
     player.use(page.get_by_role("button", name="Why?", exact=True))
     player.use(page.get_by_role("button", name="Try it with Raft's rule"))
-    expect(page.locator(".other-run")).to_contain_text("S1 does not win term 3")
+    expect(page.locator(".other-run")).to_contain_text("S1 doesn't win term 3")
     leave = "Lesson" if kind is TouchPlayer else "Close the inspector"
     player.use(page.get_by_role("button", name=leave, exact=True))
     expect(page.locator("[data-other-run]")).to_have_count(0)

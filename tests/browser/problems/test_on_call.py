@@ -36,7 +36,9 @@ def test_the_charts_respond_to_the_action_and_notes_mark_the_evidence(page, serv
     assert problem.check() == "correct"
     expect(lag.locator(".dash-ends")).to_have_text("all")
     expect(lag.locator(".dash-ring[data-noted]")).to_be_visible()
-    expect(problem.picture.locator(".figure-note", has_text=f"{faulty} falls ever further behind.")).to_be_visible()
+    expect(
+        problem.picture.locator(".figure-note", has_text=f"{faulty} falls further and further behind.")
+    ).to_be_visible()
     expect(problem.picture.locator(".dash-markers li")).to_contain_text(["The fault begins", f"links of {faulty}"])
     page.set_viewport_size({"width": 390, "height": 844})
     assert not illegible(page)

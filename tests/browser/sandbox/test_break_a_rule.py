@@ -55,7 +55,7 @@ def test_a_changed_rule_has_a_goal_whose_hints_lead_to_the_run_with_raft(lab: La
     expect(rules.get_by_role("heading", name="Goal: Lose an acknowledged write")).to_be_in_viewport()
     expect(lab.suggestion).to_contain_text("Goal: Lose an acknowledged write")
     rules.get_by_role("button", name="Give me a hint").click()
-    expect(rules).to_contain_text("Write to a cut-off leader, and let the others go on without it.")
+    expect(rules).to_contain_text("Write to a cut-off leader while the others go on without it.")
     expect(lab.page.get_by_text(title).filter(visible=True)).to_have_count(1)
     rules.get_by_role("button", name="Show the moves").click()
     for move in ("Cut S1 off", "Write x = 1 to S1", "Time out S2", "Let all messages arrive"):
@@ -139,7 +139,7 @@ def test_the_first_suggestion_plays_to_the_harm_and_leads_back(lab: Lab, rules: 
     expect(panel).not_to_contain_text("An acknowledged write is gone")
     lab.faster()
     expect(panel.get_by_role("button", name="Watch again")).to_be_visible()
-    expect(panel).to_contain_text("A confirmed write is gone: c1 got an OK for x = 1")
+    expect(panel).to_contain_text("An acknowledged write is gone: c1 got an OK for x = 1")
     expect(panel).to_contain_text("Leader Completeness is broken. S3 leads term 2 and lacks x = 1")
     expect(lab.stage.get_by_text("broke the rule")).to_have_count(1)
     panel.get_by_role("link", name="Back to your cluster").click()

@@ -156,7 +156,7 @@ def test_a_chosen_or_dropped_trace_is_replayed_and_verified(lab: Lab, tmp_path: 
 def test_an_invalid_trace_shows_a_notice_and_keeps_the_room(lab: Lab, watch: Watch) -> None:
     before = lab.page.url
     drop(lab.page, "notes.jsonl", '{"type": "diary"}')
-    expect(lab.notices.get_by_text(re.compile("^notes.jsonl: This is not an Orbital Raft trace"))).to_be_visible()
+    expect(lab.notices.get_by_text(re.compile("^notes.jsonl: This isn't an Orbital Raft trace"))).to_be_visible()
     assert lab.page.url == before
     refused(watch)
 

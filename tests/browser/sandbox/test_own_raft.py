@@ -59,7 +59,7 @@ def test_why_compares_the_program_with_figure_2_live_and_in_its_log(
     another_room(page, before)
     lab.expect_paused()
     expect(find_the_vote(lab)).to_be_visible()
-    expect(lab.inspector.get_by_text("voted for S1 in term 1 already")).to_be_visible()
+    expect(lab.inspector.get_by_text("already voted for S1 in term 1")).to_be_visible()
     assert violations_in_both_themes(page) == []
     page.get_by_role("button", name="Save or share").click()
     with page.expect_download() as download:

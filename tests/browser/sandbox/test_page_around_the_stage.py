@@ -56,12 +56,12 @@ def test_a_new_sandbox_is_mostly_stage_with_few_controls_and_all_logs(
 
 def test_the_headline_tells_what_mattered_and_why_explains_it(page: Page, server: Server) -> None:
     lab = Lab(page).enter(server.url, TWO_LEADERS)
-    expect(lab.headline).to_have_text("S2 won the election of term 2. S1 doesn't know yet.")
+    expect(lab.headline).to_have_text("S2 won the election for term 2. S1 doesn't know yet.")
     expect(lab.stage.locator('[data-server="S1"] .count')).to_have_text("S1 counts 1 of 5 copies")
     page.get_by_role("button", name="Why?", exact=True).click()
     why = lab.inspector.get_by_role("tabpanel", name="Why")
-    expect(why.get_by_role("heading", name="Why does S2 lead?")).to_be_visible()
-    expect(why.get_by_role("list", name="What led here")).to_contain_text("S2 won the election of term 2")
+    expect(why.get_by_role("heading", name="Why is S2 the leader?")).to_be_visible()
+    expect(why.get_by_role("list", name="What led here")).to_contain_text("S2 won the election for term 2")
     lab.logs.get_by_role("rowheader", name=re.compile("^S4, ")).click()
     # A server that had no part in the last event is not explained by that event's causes.
     why.get_by_role("button", name="Why did S4 vote for S2?").click()
@@ -145,7 +145,7 @@ def test_a_screen_reader_hears_the_lesson_and_the_headline_but_no_packets(page: 
     read_on(lab, steps=1)
     expect(spoken).to_contain_text("The leader has written it to its log")
     read_on(lab, steps=4)
-    page.wait_for_function("() => spoken.some((says) => /S[23] won the election of term 2/.test(says))")
+    page.wait_for_function("() => spoken.some((says) => /S[23] won the election for term 2/.test(says))")
     assert not [says for says in page.evaluate("spoken") if re.search("AppendEntries|RequestVote", says)]
 
 

@@ -144,7 +144,7 @@ def test_every_suggested_task_can_be_completed(page: Page, server: Server) -> No
 
     lab.top.get_by_role("button", name="Break a rule").click()
     rules = page.get_by_role("region", name="Rules")
-    rules.get_by_text("Vote at most once in a term.").click()
+    rules.get_by_text("Vote at most once per term.").click()
     way = rules.get_by_role("article", name="Grants more than one vote in a term")
     way.get_by_role("button", name="Find a break").click()
     expect(rules.get_by_role("button", name="Play it")).to_be_visible()

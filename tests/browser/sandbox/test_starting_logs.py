@@ -134,7 +134,7 @@ def test_exam_questions_are_answered_and_the_logs_survive_watching_a_run(page, e
     votes = ask(editor, "Who can", "1 1 2 2 2 2 4\n1 1 1 3\n1 1 2 2 2\n1\n1 1 2 2 2 2").locator(".wins")
     expect(votes.get_by_role("rowheader")).to_have_text(["S1", "S2", "S5"])
     expect(votes.last.get_by_role("cell")).to_have_text(["", "", *["vote granted"] * 3, "3"])
-    ask(editor, "Which entries").get_by_role("button", name="Watch the run: Entry 3 of term 2").click()
+    ask(editor, "Which entries").get_by_role("button", name="Watch the run: Entry 3 from term 2").click()
     expect(page.locator(".demonstration [aria-current]")).to_contain_text("S2 wins term 5")
     page.get_by_role("link", name="Back to your logs").click()
     expect(editor.get_by_label("Term of S1's entry 2")).to_have_attribute("title", "safe")

@@ -69,7 +69,7 @@ def test_a_watcher_on_a_phone_gets_the_list_first_and_can_load_a_long_run(new_co
     expect(lines.filter(has_text="S2 crashed")).to_have_count(65)
     first.click()
     lab.inspector.get_by_role("button", name="Why?").click()
-    expect(lab.inspector.locator(".why-t")).to_have_text("What follows from this action?")
+    expect(lab.inspector.locator(".why-t")).to_have_text("What did this action change?")
 
 
 def test_the_logs_keep_the_space_that_they_need(page, server):

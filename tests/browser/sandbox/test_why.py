@@ -69,16 +69,16 @@ def test_servers_entries_and_requests_offer_their_own_questions(page, server):
     question, moments = why.get_by_role("heading", level=2), why.get_by_role("list", name="What led here")
     lab.server("S5").click()
     page.get_by_role("menuitem", name="Why?").click()
-    expect(question).to_have_text("Why has S5 not won?")
+    expect(question).to_have_text("Why hasn't S5 won?")
     why.get_by_role("button", name="Why did S5 start an election?").press("Enter")
     expect(question).to_have_text("Why did S5 start an election?")
     expect(question).to_be_focused()
     lab.logs.get_by_role("gridcell").filter(has_text="x = 2").first.click()
-    expect(question).to_have_text("Why is x = 2 not committed?")
+    expect(question).to_have_text("Why isn't x = 2 committed?")
     expect(moments).to_contain_text(re.compile("S5 was cut off.*S2 crashed.*S3 crashed", re.DOTALL))
     lab.client.get_by_role("button", name="waiting for S1").click()
-    expect(question).to_have_text("Why has “write x = 2” not been answered?")
-    why.get_by_role("button", name="Why is x = 2 not committed?").click()
+    expect(question).to_have_text("Why hasn't “write x = 2” been answered?")
+    why.get_by_role("button", name="Why isn't x = 2 committed?").click()
     why.get_by_role("button", name="What if I hadn't? S3 crashed.").click()
     expect(lab.headline).to_have_text("The client gets OK, and x = 2 survives.")
     expect(lab.situation).to_have_text("This is how the run ends without the crash.")
@@ -92,7 +92,7 @@ def test_a_snapshot_is_asked_about_and_a_servers_menu_leaves_the_answer_free(pag
     lab.logs.locator('[data-server="S3"] .snap').click()
     expect(why.locator("h2")).to_have_text("Why has S3 replaced its entries up to index 2 with a snapshot?")
     lab.server("S2").click()
-    expect(why.locator("h2")).to_have_text("Why does S2 lead?")
+    expect(why.locator("h2")).to_have_text("Why is S2 the leader?")
     menu = page.get_by_role("menu", name="S2").bounding_box()
     assert menu["x"] + menu["width"] <= why.bounding_box()["x"]
 
@@ -117,7 +117,7 @@ def test_a_moment_is_on_the_timeline_and_has_its_own_why(page, server):
     # The panels make room for the inspector over several frames, and a button that moves during a click misses it.
     lab.settle(page.locator("body"))
     why.get_by_role("button", name="And why that?").click()
-    expect(why.get_by_role("heading", level=2)).to_have_text("Why does S1 lead?")
+    expect(why.get_by_role("heading", level=2)).to_have_text("Why is S1 the leader?")
 
 
 def test_a_stall_is_traced_to_its_faults_on_a_phone(new_context, server):
@@ -128,7 +128,7 @@ def test_a_stall_is_traced_to_its_faults_on_a_phone(new_context, server):
         position={"x": 9, "y": 9}
     )
     expect(lab.page.locator(".figure-note")).to_be_visible()
-    expect(answer).to_contain_text("cannot commit a write")
+    expect(answer).to_contain_text("can't commit a write")
     answer.get_by_role("button", name="Back to where I was").tap()
     lab.expect_event(end)
     expect(answer.get_by_role("button", name="Try that").first).to_be_visible()
@@ -183,7 +183,7 @@ def test_a_violation_is_tried_with_rafts_rule_in_place_and_then_compared(page, s
         refusal = lab.headline.filter(has_text=re.compile(r"With Raft's rule, S\d refused to vote for S3"))
         clock.advance_until(refusal.is_visible, 200)
         skip.press("Enter")
-    expect(why.get_by_role("status")).to_contain_text("S3 does not win term 2")
+    expect(why.get_by_role("status")).to_contain_text("S3 doesn't win term 2")
     expect(s3_leads).to_have_count(0)
     assert violations(page) == []
     page.keyboard.press("Escape")
@@ -195,10 +195,10 @@ def test_a_violation_is_tried_with_rafts_rule_in_place_and_then_compared(page, s
     offline.expect_event(end)
     offline.page.get_by_role("button", name="Why?", exact=True).click()
     expect(offline.inspector.locator(".instead")).to_contain_text(
-        re.compile("Raft would have.*S3 does not win", re.DOTALL)
+        re.compile("Raft would have.*S3 doesn't win", re.DOTALL)
     )
     offline.server("S3").click()
-    expect(offline.inspector).to_contain_text("Why does S3 lead?")
+    expect(offline.inspector).to_contain_text("Why is S3 the leader?")
     offline.page.close()
 
     why.get_by_role("button", name="Compare").click()

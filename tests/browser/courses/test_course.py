@@ -122,7 +122,7 @@ def do_homework(student: StudentPage) -> None:
     student.press("Start: Week 1")
     page.get_by_role("link", name="Start: Leader election").click()
     answer(Person(page, Lab(page)), STANDS)
-    page.get_by_role("button", name="timer run out").click()
+    page.get_by_role("button", name="timer expire").click()
     expect(page.get_by_text("You were right")).to_be_attached()
     links = page.get_by_role("banner").get_by_role("link").evaluate_all("links => links.map(link => link.pathname)")
     assert all(path == "/homework" or path.endswith("/me") for path in links)

@@ -55,7 +55,7 @@ def test_a_wrong_answer_is_shown_with_the_outcome_and_feedback(page: Page, folde
     row = page.get_by_role("row").nth(1)
     expect(row).to_contain_text("Ask whether any other server still hears from a leader")
     expect(row).to_contain_text("Start an election and vote for itself")
-    expect(row).to_contain_text("That is PreVote, an extension in lesson 3.")
+    expect(row).to_contain_text("That's PreVote, an extension in lesson 3.")
     expect(row).to_contain_text("wrong")
 
 

@@ -52,7 +52,7 @@ def kill_and_restart(server: Restarted, *present: Person) -> None:
 
 def everybody_answers(dashboard: Dashboard, presenter: Person, amara: Person, ben: Person, chidi: Person) -> None:
     """Check that students vote privately and each see their own verdict."""
-    expect(ben.lab.lesson.get_by_text("S4 has not heard from a leader")).to_be_in_viewport()
+    expect(ben.lab.lesson.get_by_text("S4 hasn't heard from a leader")).to_be_in_viewport()
     answer(amara, STANDS)
     answer(ben, ASKS)
     expect(dashboard.poll).to_contain_text("2 of 3 answered")

@@ -92,7 +92,7 @@ def test_the_verdict_stays_beside_the_conclusion_until_the_presenter_continues(v
     lesson.get_by_role("button", name="Lock in answer").click()
     visitor.press("4")
     visitor.press("e")
-    for text in ("It went differently", "You said", "That is PreVote", "it increments its"):
+    for text in ("It went differently", "You said", "That's PreVote", "it increments its"):
         expect(lesson.get_by_text(text).first).to_be_in_viewport(ratio=1)
     assert illegible_at_rest(visitor.page) == []
     lesson.get_by_role("button", name="Next").click()
@@ -202,7 +202,7 @@ def test_a_question_is_asked_in_the_caption(visitor: Visitor) -> None:
     question(visitor)
     project(visitor)
     expect(visitor.lab.time.get_by_text("Waiting for your answer")).to_be_visible()
-    expect(visitor.lab.lesson.get_by_text("S4 has not heard from a leader")).to_be_visible()
+    expect(visitor.lab.lesson.get_by_text("S4 hasn't heard from a leader")).to_be_visible()
     visitor.lab.lesson.get_by_role("radio", name=re.compile("^Start an election")).check()
     visitor.lab.lesson.get_by_role("button", name="Lock in answer").click()
     expect(visitor.lab.lesson.get_by_text("Five servers share one log")).to_be_visible()

@@ -71,6 +71,6 @@ def test_the_recap_prints_its_figure_with_its_sentence(page, server):
     page.get_by_role("button", name="Print this page").click()
     page.locator("body[data-printed]").wait_for()
     page.emulate_media(media="print")
-    expect(page.get_by_role("img", name="fell silent")).to_be_visible()
+    expect(page.get_by_role("img", name="went silent")).to_be_visible()
     expect(page.locator(".recap-caption")).to_contain_text("Your value is safe")
     expect(page.locator(".topbar")).to_be_hidden()

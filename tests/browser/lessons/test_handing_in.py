@@ -113,7 +113,7 @@ def test_the_first_answer_survives_a_reload_starting_over_and_a_move_to_another_
     expect(page.get_by_role("dialog")).to_contain_text("3 of 15 points")
 
     lab.open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
-    expect(lab.lesson).to_contain_text("What will it do first when its timer runs out?")
+    expect(lab.lesson).to_contain_text("What will it do first when its timer expires?")
     page.get_by_role("button", name="Save or share").click()
     page.get_by_role("menuitem", name="Save my work").click()
     expect(page.get_by_role("dialog")).to_contain_text("3 of 15 points")

@@ -145,8 +145,8 @@ def test_the_rounds_lead_from_the_home_page_to_a_sheet_that_can_be_shared(page: 
     page.get_by_role("link", name="Your sheet").click()
     expect(page.get_by_role("heading", name="You have 2 of 9 rules.")).to_be_visible()
     expect(page.locator('[data-line="the-read"]')).to_contain_text("Outside Figure 2")
-    expect(page.get_by_text("Only when it confirms them, raise its matchIndex")).to_be_visible()
-    expect(page.get_by_text("provided that it is of your own term")).to_be_hidden()
+    expect(page.get_by_text("Wait until it acknowledges them before you raise its matchIndex")).to_be_visible()
+    expect(page.get_by_text("as long as it's from your own term")).to_be_hidden()
     expect(page.locator(".attack-verdict")).to_contain_text(re.compile("Repair it in round [2-79]"))
 
     page.get_by_role("button", name="Copy a link to your sheet").click()

@@ -139,7 +139,7 @@ def test_the_projector_and_the_class_follow_the_presenters_question_and_moment(n
     with LectureHall(new_context, server, "first-steps", scenario) as hall:
         while hall.check(hall.lab)["step"] < 6 or hall.check(hall.lab)["move"] != "turn":
             hall.press(hall.lab)
-        hall.lab.get_by_role("button", name="Ask why it has not won").click()
+        hall.lab.get_by_role("button", name="Ask why it hasn't won").click()
         why = Lab(hall.lab).inspector
         expect(why.get_by_role("list", name="What led here")).to_contain_text(
             re.compile("S1 crashed.*S. crashed", re.DOTALL)

@@ -87,7 +87,7 @@ def test_a_failed_download_leaves_the_lab_working_and_only_the_log_has_the_detai
             return (await client.get("/own-raft")).text
 
     page = asyncio.run(visit())
-    assert "couldn't be prepared" in page
+    assert "couldn&#39;t be prepared" in page
     assert "pip failed" not in page
     assert [record.reason for record in caplog.records if hasattr(record, "reason")] == ["pip failed: no network"]
 

@@ -55,14 +55,14 @@ def test_an_upload_gets_the_grades_and_files_of_the_command(served, tmp_path, ca
     assert points_in(grades) == ({"ada": 15, "ben": 14, "cleo": 0, "dev": 0}, 15)
     counted = {each["id"]: (each["students"], each["counts"]) for each in grades["scenarios"] if each["students"]}
     assert counted == {f"{LESSON}/{FIRST}": (4, True), f"{LESSON}/{SECOND}": (1, False)}
-    assert "timeouts” isn't ticked, so it earns no points for the 1 student who handed it in." in grades["notes"][0]
+    assert "timeouts” isn't selected, so it earns no points for the 1 student who handed it in." in grades["notes"][0]
     assert grades["students"][3]["scenarios"][f"{LESSON}/{FIRST}"]["notes"][0].startswith(
         "Not verified: the trace is unsigned"
     )
     assert [(each["file"].split(" > ")[1], each["says"][:27]) for each in grades["unused"]] == [
         ("cleo_3_30_a.trace.jsonl", "Not verified: the signature"),
         ("dev_4_40_a.trace.jsonl", "Not verified: the trace is "),
-        ("dev_4_41_essay.pdf", "This isn't a trace and do"),
+        ("dev_4_41_essay.pdf", "This isn't a trace and does"),
     ]
     # The wrong answer's replay is that of the first try, although the report shows the better one.
     ((answer,),) = (each["wrong"] for each in grades["questions"])

@@ -6,7 +6,7 @@ import pytest
 
 from raft_core import parse
 from raft_core.explore.seeded_random import SeededRandom
-from raft_core.metrics.sample import mean_of, values_of
+from raft_core.metrics.sample import as_in_etcd, mean_of, values_of
 from raft_core.practice import submit
 from raft_core.practice.outages.causes import CAUSES
 from raft_core.practice.outages.problem import create_outage
@@ -105,5 +105,5 @@ def test_a_cure_does_not_make_a_wrong_diagnosis_right():
 def test_the_stage_shows_the_same_run():
     verdict = answer("leader-disk", "remove {faulty}")
     session = run_silently(parse(verdict.demonstrations[0].script)).session
-    in_lab = [each.sample for each in session.readings(session.main, 0, session.main.last_position)]
+    in_lab = [as_in_etcd(each.sample) for each in session.readings(session.main, 0, session.main.last_position)]
     assert in_lab[-len(verdict.picture.samples) :] == list(verdict.picture.samples)

@@ -103,7 +103,10 @@ def uploads_router(context: Context) -> APIRouter:
     @router.get("/api/uploads/{identity}/grades")
     async def grades(request: Request, identity: str, choices: Choices) -> Response:
         """Return the points of each student in each scenario."""
-        content = await uploads.run(find(request, identity), jobs.grades, choices, context.words(request).tag)
+        tag = context.words(request).tag
+        lessons = [each.translations[tag] for each in context.catalogue.working if tag in each.translations]
+        titles = {f"{one.id}/{each.id}": (one.title, each.title) for one in lessons for each in one.scenarios}
+        content = await uploads.run(find(request, identity), jobs.grades, choices, tag, titles)
         return Response(content, media_type="application/json", headers=NO_STORE)
 
     @router.get("/api/uploads/{identity}/report/{number}", response_class=HTMLResponse)

@@ -72,6 +72,11 @@ def test_an_upload_gets_the_grades_and_files_of_the_command(served, tmp_path, ca
     assert f'href="../runs/{cell["replay"]}#event=' in report
     assert cell["replay"] != answer["replay"]
 
+    chinese = teacher.client.get(f"{path}/grades", headers={"Accept-Language": "zh-CN"}).json()["scenarios"][0]
+    translated = served.context.catalogue.spoken("zh-CN").lesson(LESSON)
+    assert (chinese["lesson"], chinese["title"]) == (translated.title, translated.scenario(FIRST).title)
+    assert chinese["title"] != grades["scenarios"][0]["title"]
+
     only_first = f"scenario={LESSON}/{FIRST}"
     for query, unsigned in {"": 0, "unsigned=40": 6, "signatures=ignore": 15}.items():
         found = points_in(teacher.ask("GET", f"{path}/grades?{only_first}&{query}"))

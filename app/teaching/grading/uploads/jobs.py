@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import pickle
 from base64 import b64encode
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Annotated, Final, Generic, Literal, TypeVar, cast
@@ -140,8 +140,8 @@ def replay(grader: Packed[Grader], sources: Sequence[Source]) -> Packed[list[Res
     return Packed.of([grade_one(unpacked, source) for source in sources])
 
 
-def grades(replayed: Replayed, choices: Choices, language: str) -> bytes:
-    """Return the page's table as JSON."""
+def grades(replayed: Replayed, choices: Choices, language: str, titles: Mapping[str, tuple[str, str]]) -> bytes:
+    """Return the page's table as JSON. `titles` has the translated titles of each scenario's lesson and of itself."""
     everything = replayed.unpack(choices)
     counted = _counted(everything, choices)
     document = overview_of(
@@ -150,6 +150,8 @@ def grades(replayed: Replayed, choices: Choices, language: str) -> bytes:
         counted.grades(replayed.key, {}, with_names=True, joins=choices.joins),
         _problem_percent(everything, choices),
     )
+    for column in document["scenarios"]:
+        column["lesson"], column["title"] = titles.get(column["id"], (column["lesson"], column["title"]))
     document["notes"] += replayed.notes
     if not choices.scenario and everything.lecture is None:
         left_out = (each for each in document["scenarios"] if each["students"] and not each["counts"])

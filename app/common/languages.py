@@ -30,6 +30,8 @@ IN_STEPS: Final = (Found, Because, Phrases, Requests)
 """The texts that appear in steps. All viewers share the steps, so the browser translates these."""
 OF_EVENTS: Final = (Events, Details, Objections, ShortObjections, Links, Phrases, Requests)
 """The templates that the browser fills in from events, in every language including English."""
+_SPACE_IN_CHINESE: Final = re.compile(r"(?<=[\u4e00-\u9fff]) (?=[\u4e00-\u9fff])")
+"""Chinese templates have spaces around a field for numbers and Latin words. A Chinese value needs none."""
 NAME_KEY: Final = "language.name"
 """The key of the catalogue entry that contains the language's own name."""
 
@@ -73,7 +75,9 @@ class Words:
         if not isinstance(said, Phrase):
             return self._by_english.get(said, said)
         template = self._translation(said.key, said.english)
-        return str(said) if template is None else fill(template, self._translate_values(said.values), self._form)
+        if template is None:
+            return str(said)
+        return _SPACE_IN_CHINESE.sub("", fill(template, self._translate_values(said.values), self._form))
 
     def _translate_values(self, values: Mapping[str, Value]) -> dict[str, Value]:
         return {name: self(value) if isinstance(value, Phrase) else value for name, value in values.items()}

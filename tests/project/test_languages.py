@@ -14,7 +14,7 @@ from babel.messages.pofile import read_po
 
 from app.common.languages import Words, load_languages, read_words
 from app.common.po import parse_po
-from raft_core.phrase import Text, Texts
+from raft_core.phrase import Text, Texts, listed
 from tests.catalogue import built_in_lessons
 from tools.environment import ROOT
 from tools.translations import english, extract, untranslated, update, write_catalog
@@ -85,6 +85,12 @@ def test_new_language_is_not_offered_yet(tmp_path: Path) -> None:
 
 def fields(text: str) -> set[str]:
     return set(re.findall(r"\{([\w.]+)", text))
+
+
+def test_chinese_has_spaces_only_around_latin_words() -> None:
+    words = load_languages().words("zh-CN")
+    assert words(listed(["S1", "S2"])) == "S1 和 S2"
+    assert words(listed(["选举", "写入"])) == "选举和写入"
 
 
 def test_keys_are_unique() -> None:

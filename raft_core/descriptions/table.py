@@ -49,8 +49,8 @@ TABLE: Final[dict[type[Any], Telling]] = {
     happened.BecameLeader: Telling(
         # A server that an operator names has only its own vote, and an imported log may list none.
         lambda event: Events.leads if len(event.votes) > 1 else Events.leads_term,
-        line=Text("{server} leads term {term}, elected by {votes}."),
-        label=Text("leads term {term}"),
+        line=Text("{server} becomes leader of term {term}, elected by {votes}."),
+        label=Text("becomes leader of term {term}"),
     ),
     happened.SteppedDown: Telling(
         Events.stepped_down,
@@ -59,8 +59,8 @@ TABLE: Final[dict[type[Any], Telling]] = {
     ),
     happened.ElectionStarted: Telling(
         Events.stands,
-        line=Text("{server} stands for election in term {term}."),
-        label=Text("stands for election in term {term}"),
+        line=Text("{server} starts an election in term {term}."),
+        label=Text("starts an election in term {term}"),
     ),
     happened.PreVoteStarted: Telling(
         Events.asks_for_pre_votes,
@@ -74,8 +74,8 @@ TABLE: Final[dict[type[Any], Telling]] = {
     ),
     happened.TransferEnded: Telling(
         Events.leads_on,
-        line=Text("{server} leads on: {reason}."),
-        label=Text("leads on, the handing over failed"),
+        line=Text("{server} remains leader: {reason}."),
+        label=Text("remains leader; the transfer failed"),
     ),
     happened.ConfigurationAppended: Telling(
         Events.configuration_appended,
@@ -111,13 +111,13 @@ TABLE: Final[dict[type[Any], Telling]] = {
     ),
     happened.CandidateIgnored: Telling(
         Events.ignored_candidate,
-        line=Text("{server} ignores the request of {candidate}: it has a leader (diss. 4.2.3)."),
+        line=Text("{server} ignores {candidate}'s request: it has a leader (diss. 4.2.3)."),
         label=Text("ignores candidate {candidate}"),
     ),
     happened.VoteRefused: Telling(
         Events.refused_vote,
-        line=Text("{server} refuses {candidate} its vote in term {term}{why}."),
-        label=Text("refuses {candidate} its vote in term {term}"),
+        line=Text("{server} refuses to vote for {candidate} in term {term}{why}."),
+        label=Text("refuses to vote for {candidate} in term {term}"),
     ),
     happened.VoteGranted: Telling(
         Events.voted,
@@ -155,7 +155,7 @@ TABLE: Final[dict[type[Any], Telling]] = {
     ),
     happened.ServerRestarted: Telling(Events.restarted, label=Text("restarts")),
     happened.ServerPaused: Telling(Events.paused, label=Text("is paused")),
-    happened.ServerResumed: Telling(Events.resumed, label=Text("goes on")),
+    happened.ServerResumed: Telling(Events.resumed, label=Text("resumes")),
     happened.DiskWiped: Telling(Events.lost_disk, label=Text("loses its disk")),
     happened.DiskChanged: Telling(Events.disk_changed),
     happened.DiskStopped: Telling(
@@ -248,7 +248,7 @@ TABLE: Final[dict[type[Any], Telling]] = {
     happened.MessageDelayed: Telling(Events.message_delayed),
     happened.MessageWaiting: Telling(
         Events.message_waits,
-        line=Text("It waits until {target} goes on."),
+        line=Text("It waits until {target} resumes."),
     ),
     happened.WriteCompleted: Telling(Events.log_on_disk),
 }

@@ -50,7 +50,7 @@ ONLY_ANSWERS: Final = Text("Only answers may go to stdout.")
 
 # The state that a program reports
 
-NO_TIMER: Final = Text("{server} started without setting a timer, so it will never stand for election. {remedy} (5.2).")
+NO_TIMER: Final = Text("{server} started without setting a timer, so it will never start an election. {remedy} (5.2).")
 SET_TIMER: Final = Text(
     'Answer the start with {"timers":{"election":[{low},{high}]}}; the numbers come with it, as election_timeout'
 )

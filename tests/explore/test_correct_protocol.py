@@ -1,4 +1,4 @@
-"""The correct protocol violates no validty under random faults, and recovers when they end."""
+"""The correct protocol violates no property under random faults, and recovers when they end."""
 
 from __future__ import annotations
 

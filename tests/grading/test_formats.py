@@ -294,7 +294,7 @@ def test_per_student_format_needs_a_folder_for_several_students(
     assert main(["grade", one, "--format", form, "--names"]) == 0
     alone = capsys.readouterr().out
     assert main(["grade", str(folder), "--format", form, "--names"]) == 2
-    assert "2 students get a file each; say with --out into which folder" in capsys.readouterr().err
+    assert "2 students get a file each; name their folder with --out" in capsys.readouterr().err
     assert main(["grade", str(folder), "--format", form, "--names", "--out", str(folder / "out")]) == 0
     assert sorted(path.name for path in (folder / "out").iterdir()) == [f"Ada{ending}", f"Ben{ending}"]
     assert (folder / "out" / f"Ada{ending}").read_text(encoding="utf-8") == alone

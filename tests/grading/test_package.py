@@ -199,7 +199,7 @@ def test_the_command_writes_the_archive(tmp_path: Path, capsys: pytest.CaptureFi
     said = capsys.readouterr()
     assert "The Raft algorithm, 141 points" in said.out
     assert "signatures will not be checked" in said.err
-    assert "do not say whose they are: they count for the student who hands them in" in said.err
+    assert "don't name their owner: they count for the student who hands them in" in said.err
     rubric = tmp_path / "rubric.yaml"
     rubric.write_text("total: 10\n", encoding="utf-8")
     assert main(["grade-package", LESSON, "--rubric", str(rubric), "--out", str(out)]) == 0

@@ -133,7 +133,7 @@ def test_field_mapping_is_suggested_for_unknown_json() -> None:
 
 
 def test_log_without_server_names_gets_advice() -> None:
-    with pytest.raises(LogError, match="say with a pattern where the server stands in a line"):
+    with pytest.raises(LogError, match="use a pattern to say where the server's name is in a line"):
         read_runs("hello\nworld")
 
 
@@ -159,7 +159,7 @@ def test_invalid_value_is_reported_with_line_and_advice() -> None:
         "line 1: the role is '2'; say what it means with a line in the pattern, such as: role 2 = leader"
     )
     assert "such as: send 2 = AppendEntries" in says(text, node, r"(?<to>1) is (?<send>\d)")
-    assert "line 1: 'is' stands where a term or an index is expected" in says(text, node, r"(?<term>is)")
+    assert "line 1: 'is' appears where a term or an index is expected" in says(text, node, r"(?<term>is)")
     assert "line 1: the time is 'is'; legal is 12.345, 12:00:01.5" in says(text, node, r"(?<time>is)")
     assert "the pattern finds no server in any line; this one says 'S1 is 2'" in says(text, r"X(?<node>\d)")
 

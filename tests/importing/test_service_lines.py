@@ -208,7 +208,7 @@ def test_long_report_begins_with_one_screen_that_has_the_shutdowns(shutdown):
     said = report(etcd(*elections, *errors, shutdown, "closed etcd server"))
     *screen, _ = said[: said.index("")]
     assert len(screen) <= 20
-    assert screen[1].endswith("no validty could be checked")
+    assert screen[1].endswith("no property could be checked")
     assert screen[-2].endswith("Became leader in term 21.")
     assert screen[-1].endswith(shutdown)
     assert f"    > INFO: {shutdown}" in said
@@ -246,7 +246,7 @@ def test_journals_are_merged_over_the_new_year():
 
 @pytest.mark.parametrize("line", ["W | rafthttp: slow", "[WARN]  storage.raft: slow", "[ERR] raft: Failed to read"])
 def test_log_of_a_known_service_needs_no_known_message(line):
-    assert report(line)[-1].endswith("1 line, 0 recognised: no validty could be checked")
+    assert report(line)[-1].endswith("1 line, 0 recognised: no property could be checked")
 
 
 @pytest.mark.parametrize("line", ["node 1 became leader at term 2", "raft/raft.go:7: S1 became leader at term 2"])
@@ -264,7 +264,7 @@ def test_command_and_lessons_write_a_page_without_a_verdict(tmp_path, capsys):
     assert said.count("tick") == 30
     assert "no line is known to come from b" in said
     for text in (said, page.read_text(encoding="utf-8"), page_of_recording(log, "etcd")):
-        assert "no validty could be checked" in text
+        assert "no property could be checked" in text
         assert not re.search(r"\bholds?\b|no findings|quorum", text)
 
 

@@ -46,7 +46,7 @@ def test_result_says_what_was_compared():
 def test_lines_that_could_not_disagree_are_not_compared(second):
     lines = ("{0} became leader at term 2", second)
     said = result("\n".join(f"2025-03-01 09:00:01.000000 I | raft: {line.format('a1' * 8)}" for line in lines))
-    assert said.endswith("no validty could be checked")
+    assert said.endswith("no property could be checked")
 
 
 def test_second_vote_in_a_term_is_found():
@@ -93,7 +93,7 @@ def test_hashicorp_log_is_read_in_every_wrapping(wrapper, as_json):
         return join_files(files) if wrapper in ("plain", "docker") else "\n".join(text for _, text in files)
 
     assert [term for _, term in leaders(text(3))] == [2, 3]
-    assert "no validty could be checked" in result(text(3))
+    assert "no property could be checked" in result(text(3))
     assert "election_safety" in result(text(2))
 
 

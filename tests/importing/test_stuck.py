@@ -41,8 +41,8 @@ def test_old_term_entry_on_a_majority_is_explained() -> None:
     ]
     (sentence,) = said(*lines)
     assert sentence == (
-        "Index 1 (x 1, term 1) is on n1, n2 and n3, but a leader commits by counting only entries of its own term, "
-        "which is 3 (5.4.2). An entry of term 3 on a majority would commit it too."
+        "Index 1 (x 1, term 1) is on n1, n2 and n3, but a leader commits by counting only entries from its own term, "
+        "which is 3 (5.4.2). An entry from term 3 on a majority would commit it too."
     )
     # Once the leader has an entry of its own term, the explanation is about that entry.
     lines += [line("n1", log=log(2, entry(3, "x 2")), commit=0), line("n2", log=one())]
@@ -79,7 +79,7 @@ def test_candidate_with_outdated_log_is_explained() -> None:
     lines = [line("n2", 1, log=one()), line("n1", 5, "candidate", vote="n1"), line("n2", 5), line("n1", log=log(1))]
     (sentence,) = said(*lines)
     assert sentence == (
-        "n1 stands for election in term 5. It has 1 vote and needs 2 (5.2): n2 must refuse, with a newer "
+        "n1 is a candidate in term 5. It has 1 vote and needs 2 (5.2): n2 must refuse, with a newer "
         "last entry: term 1, index 1 (5.4.1); n3 printed nothing in term 5."
     )
 
@@ -103,19 +103,19 @@ def test_candidate_with_a_majority_that_does_not_lead_is_explained() -> None:
 @pytest.mark.parametrize(
     ("lines", "begins"),
     [
-        ([line("n1", 0, "follower"), line("n2", 0)], "Nobody stands for election."),
-        ([line("n1", 4, "follower"), line("n2", 4)], "Nobody leads term 4 and nobody stands for election."),
+        ([line("n1", 0, "follower"), line("n2", 0)], "Nobody starts an election."),
+        ([line("n1", 4, "follower"), line("n2", 4)], "Term 4 has no leader, and nobody starts an election."),
     ],
 )
 def test_absence_of_candidates_is_explained(lines: list[Line], begins: str) -> None:
-    rule = "A server does when its election timeout ends without a word from a leader (5.2)."
+    rule = "A server starts one when it times out without hearing from a leader (5.2)."
     assert said(*lines) == [f"{begins} {rule}"]
 
 
 def test_majority_is_a_lower_bound_when_membership_is_unknown() -> None:
     (sentence,) = said(line("a", 2, "candidate"), line("b", 1), cluster=None)
     assert sentence == (
-        "a stands for election in term 2. It has 1 vote and needs at least 2 (5.2): b printed nothing in term 2."
+        "a is a candidate in term 2. It has 1 vote and needs at least 2 (5.2): b printed nothing in term 2."
     )
 
 

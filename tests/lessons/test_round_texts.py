@@ -89,18 +89,18 @@ def a_retry_would_have_been_confirmed(run):
 
 
 CLAIMS = {
-    "Another leader went on without it": a_leader_lacks_a_write,
+    "Another leader continued without it": a_leader_lacks_a_write,
     "Two servers won the same term": two_won_a_term,
     "A crash made a server forget": a_server_returned_to_a_term,
     "and obeyed anyway": a_server_obeyed_an_older_term,
-    "entry replaced the confirmed one": holds("lost_writes > 0"),
+    "entry replaced the acknowledged one": holds("lost_writes > 0"),
     "A server without the write": a_leader_lacks_a_write,
-    "another entry in the place of a confirmed write": holds("lost_writes > 0"),
+    "a different entry in place of an acknowledged write": holds("lost_writes > 0"),
     "S1 and S3 have different entries": holds("committed.x = 1 and S1.last_index > 1 and S3.last_term > S1.last_term"),
     "The older entry is on two of three": holds("S1.commit > 1 and S1.log = S2.log and S2.last_term < S1.term"),
     "S3 could win and replace it": holds("S3.commit > 1 and (S2.last_term = S3.last_term or S1.last_term > 1)"),
-    "S1 would have confirmed that write": a_retry_would_have_been_confirmed,
-    "its data lacked a confirmed write": a_stale_leader_answered,
+    "S1 would have acknowledged that write": a_retry_would_have_been_confirmed,
+    "its data lacked an acknowledged write": a_stale_leader_answered,
     "on different lists of servers": leaders_used_different_lists,
 }
 """A passage of each conclusion, and what must have happened for it to be true."""

@@ -177,7 +177,7 @@ SUBTLE: Final = (
         'if asked["term"] < self.term:\n            if self.role == "candidate":\n'
         '                self.become("follower")\n',
         check="ignores an old leader",
-        says="older term changes nothing",
+        says="older term doesn't change anything",
     ),
     fault(
         "old_leader_restarts_timer",
@@ -321,7 +321,7 @@ SUBTLE: Final = (
         "        self.save(log=self.log)",
         "        if len(self.log) > length:\n            self.save(log=self.log)",
         check="entries are saved",
-        says="even if it gets no longer",
+        says="even if it doesn't grow",
     ),
     fault(
         "snapshot_has_current_term",
@@ -362,7 +362,7 @@ SUBTLE: Final = (
         "mine = self.term_at(self.last_index()), self",
         'mine = self.log[-1]["term"] if self.log else 0, self',
         check="an empty log",
-        says="those of the snapshot",
+        says="are the snapshot's",
     ),
     fault(
         "install_ignores_configuration",

@@ -8,7 +8,7 @@ from raft_core.programs.answer import AnswerFormatError, read_answer
 
 WRONG = {
     "hello": "its answer is not JSON; print remarks to stderr, and nothing but answers to stdout",
-    "[]": "its answer is JSON, but no object; the shortest legal answer is {}",
+    "[]": "its answer is JSON, but not an object; the shortest legal answer is {}",
     '{"sned":[]}': "its answer has a field 'sned'; legal are write, send, timers, apply, not_leader, restore, error, "
     "term, role, vote, log, commit, snapshot, wants, locations",
     '{"term":-1}': "term is -1; legal is a whole number from 0 on",

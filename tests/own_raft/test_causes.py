@@ -69,7 +69,7 @@ MISTAKES = {
     ),
     "counts an old reply": (
         (' or m["term"] != self.term', ""),
-        ("replication", "an old answer does not count", "AppendEntriesReply", "ignores replies of earlier terms"),
+        ("replication", "an old answer does not count", "AppendEntriesReply", "ignores replies from earlier terms"),
     ),
     "commits up to the end of its log": (
         (*EMPTY_HEARTBEATS, 'min(m["leaderCommit"], new)', 'min(m["leaderCommit"], self.last())'),

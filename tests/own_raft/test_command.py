@@ -29,7 +29,7 @@ def test_empty_project_fails_with_advice_on_the_first_step(tmp_path: Path, capsy
     assert main(["test", *options, *command]) == 1
     said = capsys.readouterr().out
     assert "In __init__, call self.set_timer(election=self.election_timeout)" in said
-    assert "When its election timer runs out, a server has to stand for election" in said
+    assert "When its election timer expires, a server has to start an election" in said
     found = json.loads(report.read_text(encoding="utf-8"))
     assert {name: found[name] for name in ("format", "version", "program", "seed")} == {
         "format": "orbital-raft-test",
@@ -64,7 +64,7 @@ def test_replay_of_a_fixed_bug_succeeds(tmp_path: Path, capsys: pytest.CaptureFi
     script = tmp_path / "two-votes.raft"
     script.write_text("cluster S1 S2 S3 seed=1\nrun 500ms\nexpect violated.one_vote_per_term\n", encoding="utf-8")
     assert main(["test", "--replay", str(script), sys.executable, str(WHOLE)]) == 0
-    assert capsys.readouterr().out.splitlines()[-1] == "The mistake is gone: nothing breaks any more."
+    assert capsys.readouterr().out.splitlines()[-1] == "The mistake is gone: nothing breaks anymore."
 
 
 @pytest.mark.slow
@@ -85,7 +85,7 @@ def test_complete_raft_passes_every_stage() -> None:
             "orbital-raft: --stage: 'glory' is no stage; stages are talk, election, ",
         ),
         (["new", "cobol", "mine"], "orbital-raft: there is no project in 'cobol'; there is one in "),
-        (["new", "python", "."], "orbital-raft: . is there already, and not empty; name a new folder"),
+        (["new", "python", "."], "orbital-raft: . already exists and isn't empty; name a new folder"),
     ],
 )
 def test_bad_input_exits_with_status_2(arguments: list[str], says: str, capsys: pytest.CaptureFixture[str]) -> None:

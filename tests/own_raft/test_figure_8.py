@@ -79,4 +79,4 @@ def test_the_report_claims_no_check_if_the_no_op_goes_with_all_old_entries():
     [skipped] = stage["skipped"]
     assert (stage["checks"], skipped["counts"], report["tests_version"]) == ([], False, ENGINE_VERSION)
     assert f"even {SCENE.repeats[-1]} together with its no-op" in skipped["says"]
-    assert "Figure 8 did not arise" in skipped["says"]
+    assert "Figure 8 didn't arise" in skipped["says"]

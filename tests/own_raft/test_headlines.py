@@ -12,14 +12,14 @@ def test_a_follower_that_ignores_leader_commit_is_not_blamed_on_the_leader():
     check = first_failure(
         student('m["leaderCommit"]', 'm.get("leader_commit", 0)'), "replication", "a leader goes back"
     )
-    assert check.says == "S3 lacks one command, and ten heartbeats later it still has not applied it."
+    assert check.says == "S3 lacks one command, and ten heartbeats later it still hasn't applied it."
     assert "commitIndex" in check.cause.says
 
 
 @pytest.mark.slow
 def test_uncounted_votes_give_no_misleading_hint():
     check = first_failure(student('m["voteGranted"]', 'm.get("vote_granted")'), "election", "somebody leads")
-    assert check.says == "After 5 s nobody leads."
+    assert check.says == "After 5 s, there's no leader."
     assert "role is candidate, but by Figure 2 it is leader" in check.cause.says
     assert "3 of the 3 votes needed" in check.cause.says
     assert "The replies seem to have no effect. Check that their handler runs for the message type" in check.cause.says
@@ -36,7 +36,7 @@ def test_a_majority_that_is_too_large_is_not_blamed_on_the_handler():
 
 def test_a_hint_is_given_if_the_cause_agrees_with_it():
     text = student("def on_election_timer(self):\n", "def on_election_timer(self):\n        return\n")
-    assert "a server has to stand for election" in first_failure(text, "election", "somebody leads").says
+    assert "a server has to start an election" in first_failure(text, "election", "somebody leads").says
 
 
 @pytest.mark.parametrize("stage", STAGES, ids=lambda stage: stage.name)
@@ -49,8 +49,8 @@ def test_every_hint_follows_an_observation(stage):
 def test_votes_of_an_earlier_election_are_not_blamed_on_the_configuration_or_the_request():
     text = student("self.votes = {self.me}", "self.votes.add(self.me)", file="student_full.py")
     check = first_failure(text, "election", "its own votes")
-    assert "Votes of earlier terms do not count" in check.cause.says
-    assert "by its own state" not in check.figure_2
+    assert "Votes from earlier terms don't count" in check.cause.says
+    assert "its own state says" not in check.figure_2
 
 
 def test_votes_of_an_earlier_election_are_found_if_only_a_reply_counts_them():

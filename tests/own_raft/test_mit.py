@@ -171,7 +171,7 @@ class TestWithGo:
         code, said = run(capsys, lab(tmp_path, VOTE_AS_NUMBER), "--check", "a vote is kept")
         assert (code, "Differs" in said) == (0, False)
         assert "replies are not checked for it: whether a vote was granted." in said
-        assert "no field of your RequestVote reply was recognized as VoteGranted: durability." in said
+        assert "no field in your RequestVote reply was recognized as VoteGranted: durability." in said
 
     def test_erased_snapshot_is_explained_in_the_labs_terms(self, tmp_path, capsys):
         folder = lab(tmp_path, {"m.Data, method = r.image,": "m.Data, method = nil,"})
@@ -197,7 +197,7 @@ class TestWithGo:
         code, said = run(capsys, folder, "--check", "a vote is kept", "--out", str(out), "--json", str(report))
         assert code == 1
         assert "S3 voted for S1 in term 1, but it no longer has that vote" in said
-        assert "No snapshots are tested" in said
+        assert "Snapshots aren't tested" in said
         assert "data races" in said
         assert f"--replay {out}/persistence-a-vote-is-kept.raft --mit-6.5840 {folder}" in said
         assert json.loads(report.read_bytes())["program"] == ["--mit-6.5840", str(folder)]

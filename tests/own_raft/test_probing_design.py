@@ -58,7 +58,7 @@ def test_a_late_request_or_snapshot_that_removes_entries_is_found(timing, name, 
 @pytest.mark.slow
 def test_a_lost_probe_is_reported_as_silence_and_not_as_a_refusal():
     check = failure(TICKING.build(changed("self.paused = set()  #", "pass  #")), "a leader goes back")
-    assert check.says.endswith("still has not applied it. S2 has sent S3 nothing since 0.89 s.")
+    assert check.says.endswith("still hasn't applied it. S2 has sent S3 nothing since 0.89 s.")
 
 
 @pytest.mark.slow

@@ -92,7 +92,7 @@ def test_the_projects_of_every_release_are_recognized(tmp_path):
 @pytest.mark.parametrize(
     ("change", "says", "line"),
     [
-        ((TIMEOUT, "[150, 300]"), "to 0.15 to 0.3 ms, and not to 150 to 300 ms. Times are in micro", "[150, 300]"),
+        ((TIMEOUT, "[150, 300]"), "to 0.15 to 0.3 ms, not to 150 to 300 ms. Times are in micro", "[150, 300]"),
         ((TIMEOUT, "[0.15, 0.3]"), "whole numbers of microseconds", "[0.15, 0.3]"),
         ((HEARTBEAT, "50"), "heartbeat timer is far too short", "self.heartbeat = 50"),
         (

@@ -25,7 +25,7 @@ SAYS = {
         "it is waiting for the next line without answering this one. Does it answer every input",
         "timer",
     ),
-    "unflushed": ("flush stdout afterwards?", "start"),
+    "unflushed": ("flush stdout afterward?", "start"),
     "loop": ("it did not answer within 0.3 s of processor time. Is there an endless loop?", "timer"),
     "exit": (
         "it ended with exit code 101 instead of answering. Its last output on stderr:\nindex out of range",
@@ -92,7 +92,7 @@ def start():
 @pytest.mark.parametrize(
     ("code", "timeouts", "says"),
     [
-        ("import sys; sys.stdin.read()", Timeouts(inf, inf, 0.2), "flush stdout afterwards"),
+        ("import sys; sys.stdin.read()", Timeouts(inf, inf, 0.2), "flush stdout afterward"),
         ("while True: pass", Timeouts(0.2, inf, inf), "endless loop"),
         (
             "import subprocess, sys; subprocess.run([sys.executable, '-c', 'while True: pass'])",

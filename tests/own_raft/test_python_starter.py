@@ -88,7 +88,7 @@ def test_a_program_that_only_keeps_the_attributes_passes_every_script():
     assert [name for name, each in tried.items() if each.broken] == []
     # This leader sends its no-op together with all older entries. Whether a leader leaves depends on the seed.
     removed, figure_8 = sorted(each.unmet for name, each in tried.items() if each.unmet and name != "the leader leaves")
-    assert "Figure 8 did not arise" in figure_8
+    assert "Figure 8 didn't arise" in figure_8
     # A server that is no longer a member never stands for election in this program.
     assert "S1 is no longer a member" in removed
     deviations = [deviation for each in tried.values() for deviation in each.deviations]
@@ -121,7 +121,7 @@ STATED = {
     ],
     "replication": [
         *("once for each entry", "lost entries are sent again", "more than half", "later last term wins"),
-        *("every matchIndex to 0", "ignores replies of earlier terms", "with equal terms the longer log"),
+        *("every matchIndex to 0", "ignores replies from earlier terms", "with equal terms the longer log"),
         *("late request removes nothing", "first one that conflicts", "of an older term", "of its current term"),
         *("later last term wins", "not to the end of its own log", "itself included", "lowers nextIndex"),
         *("the last new entry, and never lowers it", "commits all earlier entries", "the entries from nextIndex on"),

@@ -154,7 +154,7 @@ def test_harmless_difference_is_no_common_cause(tmp_path: Path, capsys) -> None:
     said = capsys.readouterr().out
     assert "role is candidate" not in said
     assert "saves votedFor before it replies, and loads it" in said
-    assert "even if it gets no longer" in said
+    assert "even if it doesn't grow" in said
 
 
 def test_a_check_is_selected_by_a_part_of_its_name_or_title() -> None:

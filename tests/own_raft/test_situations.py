@@ -159,8 +159,8 @@ def test_a_configuration_that_stays_in_use_is_blamed_on_the_step_that_removed_it
 @pytest.mark.parametrize(
     ("name", "words", "rule"),
     [
-        ("pre_votes_count_as_votes", "vote counts once", "A pre-vote is no vote"),
-        ("ignores_term_of_refused_pre_vote", "from an old term", "adopts the newer term"),
+        ("pre_votes_count_as_votes", "vote counts once", "A pre-vote isn't a vote"),
+        ("ignores_term_of_refused_pre_vote", "from an old term", "adopts a newer term"),
     ],
 )
 def test_a_mishandled_reply_to_a_pre_vote_is_blamed(name, words, rule):

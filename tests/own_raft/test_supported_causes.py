@@ -32,7 +32,7 @@ def program(*changes):
 
 def test_a_leader_that_cannot_go_back_to_an_empty_log_fails_replication_with_the_refusals():
     check = failure(program(*REFUSES_WITHOUT_A_HINT), "with an empty log catches up")
-    assert "S3 has refused the last 10 requests of S2, all with prevLogIndex 2." in check.says
+    assert "S3 has refused the last 10 requests from S2, all with prevLogIndex 2." in check.says
     assert (check.rule, "repeated refusals" in check.causes) == ("", True)
 
 
@@ -67,7 +67,7 @@ def test_a_replay_does_not_compare_a_program_with_the_snapshot_that_it_has_lost(
     main(["test", "--replay", str(tmp_path / "found.raft"), sys.executable, str(tmp_path / "raft.py")])
     replayed = capsys.readouterr().out
     assert "durability: S1 came back" in replayed
-    assert "by its own state" not in replayed
+    assert "its own state says" not in replayed
 
 
 def test_a_commit_by_the_old_voters_names_the_latest_configuration_and_the_replies():
@@ -85,7 +85,7 @@ WAITS = "election=self.election_timeout, heartbeat=None"
 MISTAKES = {
     "commits its log when it starts": (
         (STARTS, f"{STARTS}        self.commit_until(self.last_index())\n"),
-        ("a restart commits no stale entry", "A saved entry need not be committed", "refuses to vote"),
+        ("a restart commits no stale entry", "A saved entry isn't necessarily committed", "refuses to vote"),
     ),
     "commits when it is elected": (
         ("dict.fromkeys(self.peers(), 0)", "dict.fromkeys(self.peers(), self.last_index() + 1)"),
@@ -101,11 +101,11 @@ MISTAKES = {
     ),
     "compares logs by currentTerm": (
         ("mine = self.term_at(self.last_index()),", "mine = self.term - 1,"),
-        ("a minority waits", "has voted for no other server", "clears votedFor"),
+        ("a minority waits", "hasn't voted for any other server", "clears votedFor"),
     ),
     "drops a request of a newer term": (
         ('self.enter(message["term"])\n', 'return self.enter(message["term"])\n'),
-        ("another leads after a crash", "It sent no reply", "last entry"),
+        ("another leads after a crash", "It didn't reply", "last entry"),
     ),
     "starts with its log applied": (
         (STARTS, f"{STARTS}        self.applied = self.last_index()\n"),
@@ -168,7 +168,7 @@ MISTAKES = {
     ),
     "stands again in the same term": (
         ("self.term += 1", 'self.term += self.role != "candidate"'),
-        ("two rounds make no majority", "also for a server that is a candidate already", "configuration"),
+        ("two rounds make no majority", "even if the server is already a candidate", "configuration"),
     ),
     "starts as the leader that it was": (
         ('self.role, self.leader = "follower", None', 'self.role = "leader" if self.vote == self.me else "follower"'),
@@ -196,11 +196,11 @@ MISTAKES = {
     ),
     "has an election timeout in the wrong unit": (
         (WAITS, "election=[150_000_000, 300_000_000], heartbeat=None"),
-        ("somebody leads", "set the election timer to 150000 to 300000 ms, and not to 150", "the same election"),
+        ("somebody leads", "set the election timer to 150000 to 300000 ms, not to 150", "the same election"),
     ),
     "gives its heartbeat in milliseconds": (
         ("heartbeat=self.heartbeat)", "heartbeat=50)"),
-        ("somebody leads", "to 0.05 ms, and not to 50 ms. Times are in microseconds", "refused"),
+        ("somebody leads", "to 0.05 ms, not to 50 ms. Times are in microseconds", "refused"),
     ),
 }
 """For each mistake, the change, a script that it fails, and words that the report must and must not have."""

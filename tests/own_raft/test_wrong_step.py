@@ -38,7 +38,7 @@ SLIPS = {
     ),
     "stops committing at an old term": (
         ("self.term_at(index) == self.current_term:", "self.term_at(self.commit_index + 1) == self.current_term:"),
-        ("commits the older ones", "all entries before it, whatever their terms", "advance_commit ran", True),
+        ("commits the older ones", "all entries before it, regardless of their terms", "advance_commit ran", True),
     ),
     "applies no no-op": (
         (APPLY, f'if "command" in self.entry(self.last_applied): {APPLY}'),

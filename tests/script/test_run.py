@@ -264,7 +264,7 @@ def test_a_refused_vote_comes_with_its_reason() -> None:
         BY_HAND + "server S1 log=1\nserver S2 term=1\ntimeout S2\ndeliver S2>S1 RequestVote\nexpect S1.voted_for = none"
     )
     told = " ".join(outcome.transcript)
-    assert "S1 refuses S2 its vote in term 2: its last entry is (term 0, index 0), older than S1's" in told
+    assert "S1 refuses to vote for S2 in term 2: its last entry is (term 0, index 0), older than S1's" in told
     assert "(5.4.1)" in told
 
 

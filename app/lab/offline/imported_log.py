@@ -312,7 +312,7 @@ def _told(server: str, played: Row) -> str:
     """Return a headline for an input to the program that had no visible effect."""
     told = json_object(played["told"]) or {}
     if "timer" in told:
-        return f"{server}'s {told['timer']} timer ran out."
+        return f"{server}'s {told['timer']} timer expired."
     return f"{server} received a request." if "request" in told else f"{server} answered."
 
 

@@ -138,7 +138,7 @@ def _true_of(view: View) -> Iterator[tuple[str, str]]:
         elif node.role_name == "leader":
             yield f"leader = {name}", f"{name} leads"
         elif node.role_name == "candidate":
-            yield f"{name}.role = candidate", f"{name} stands for election"
+            yield f"{name}.role = candidate", f"{name} starts an election"
     for key, value in sorted(view.checks.committed_machine.values.items()):
         if value.isalnum() and key.isalnum():
             yield f"committed.{key} = {value}", f"{key}={value} is committed"

@@ -258,7 +258,7 @@ class PostgresJournal(BatchingJournal):
         if stored is None:
             why = "it has expired, or the database no longer has it"
         elif stored < self._batches:
-            why = "the database lacks confirmed writes, as after a failover to a standby that was behind"
+            why = "the database lacks acknowledged writes, as after a failover to a standby that was behind"
         else:
             why = "the database has a write that this server has not confirmed"
         self._log.error("lease lost", extra={"fence": self.fence, "why": why})

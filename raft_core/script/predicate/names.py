@@ -244,18 +244,18 @@ CLUSTER_FIELDS: Final[dict[str, PredicateField[View]]] = {
     "cuts": PredicateField("how many links are cut, in one direction or both", lambda view: _count_cuts(view.world)),
     "idle": PredicateField("whether nothing is scheduled", lambda view: is_idle(view.world), is_boolean=True),
     "stalled": PredicateField(
-        "whether a majority works and is connected, yet would confirm no write with all timers running",
+        "whether a majority works and is connected, yet wouldn't acknowledge a write with all timers running",
         lambda view: holds_in_trial(view, "stalled"),
         is_boolean=True,
     ),
     "stuck": PredicateField("an earlier name for stalled", lambda view: holds_in_trial(view, "stuck"), is_boolean=True),
     "stuck_while_idle": PredicateField(
-        "whether it is idle with a working majority, and would confirm no write even with timers",
+        "whether it is idle with a working majority, and wouldn't acknowledge a write even with timers",
         lambda view: holds_in_trial(view, "stuck_while_idle"),
         is_boolean=True,
     ),
     "lost_writes": PredicateField(
-        "at how many confirmed writes' indices a server has applied something else",
+        "at how many acknowledged writes' indices a server has applied something else",
         lambda view: len(find_lost_writes(view.world, view.checks)),
     ),
     "violations": PredicateField("how many violations were found", lambda view: len(view.checks.findings)),

@@ -53,7 +53,7 @@ def test_unknown_revision_is_rejected(revision: str, tmp_path: Path) -> None:
 
 def test_benchmark_modes_are_mutually_exclusive(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["bench", "--against", "HEAD", "--grading", "3"]) == 2
-    assert "--against goes with neither --grading nor --program" in capsys.readouterr().err
+    assert "--against can't be used with --grading or --program" in capsys.readouterr().err
 
 
 @pytest.mark.slow

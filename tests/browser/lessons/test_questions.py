@@ -259,7 +259,7 @@ def test_a_skipped_question_still_shows_the_outcome(page: Page, kinds: Server) -
 def test_trying_another_design_resets_the_step(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=capstone&scenario=etcd-beside-the-paper")
     button = partial(lab.lesson.get_by_role, "button")
-    failure = page.locator(".figure-note", has_text="so it keeps leading")
+    failure = page.locator(".figure-note", has_text="so it stays leader")
     read_on(lab, steps=1)
     button(name="Next").click()
     lab.lesson.get_by_role("radio", name="PreVote").check()

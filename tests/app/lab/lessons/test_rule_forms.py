@@ -250,7 +250,7 @@ def test_the_sheet_and_the_mistakes_are_in_the_words_of_the_choices():
     (form,) = ROUNDS[0].questions
     says = (
         "Say OK when the write is on more than half of the servers. A server counts once it has saved the write. "
-        "The leader counts itself in the same way."
+        "The leader counts itself the same way."
     )
     rules = sheet_document(built_in_lessons().lesson(LESSON))[0]["rules"]
     # Browsers have stored the other keys, in releases 88d0f181 and 1a60e709.

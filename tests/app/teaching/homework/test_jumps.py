@@ -141,7 +141,7 @@ def test_nothing_that_a_student_can_read_names_the_outcome_of_an_open_question(s
     page, _ = page_of_trace(read_trace(trace.decode()), trace.decode(), "run")
     texts["page of the trace"] = gzip.decompress(b64decode(RECORDING.search(page.encode())[1])).decode()
     secrets = [goal.title for step in steps[1:] for goal in step.goals]
-    secrets += ["Any two majorities have a server in common", "Three servers are up", "has not heard of term"]
+    secrets += ["Any two majorities have a server in common", "Three servers are up", "heard of term"]
     for name, text in texts.items():
         assert steps[0].goals[0].title in text, name
         assert "A goal in step 6" in text, name

@@ -7,7 +7,7 @@ from urllib.parse import parse_qs, urlsplit
 
 from playwright.sync_api import Locator, Page, expect
 
-from app.learning.lessons.model import PosedProblem
+from app.learning.lessons.model import ProblemSpec
 from raft_core.practice import ProblemKey, Response, pose
 from raft_core.practice.fields import Field
 from raft_core.practice.histories import common_length
@@ -30,7 +30,7 @@ class ProblemPage:
         expect(self.root).to_have_attribute("data-state", "open")
 
     @classmethod
-    def of_challenge(cls, page: Page, challenge: PosedProblem) -> ProblemPage:
+    def of_challenge(cls, page: Page, challenge: ProblemSpec) -> ProblemPage:
         """Return the problem that a scenario's page has drawn."""
         shown = cls.__new__(cls)
         shown._locate(page)

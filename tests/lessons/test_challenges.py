@@ -7,7 +7,7 @@ import pytest
 
 from app.learning.lesson_tools.check import check_scenario, unknown_challenge
 from app.learning.lessons import load
-from app.learning.lessons.model import PosedProblem
+from app.learning.lessons.model import ProblemSpec
 from app.learning.lessons.words import explained
 from app.learning.practice.documents import part_document
 from app.teaching.grading.exercises import exercises_for
@@ -22,7 +22,7 @@ def with_challenge(value):
 
 def test_a_challenge_is_optional_and_its_level_is_1_by_default(tmp_path):
     assert scenario_of(tmp_path / "without").challenge is None
-    assert scenario_of(tmp_path / "with", with_challenge("{type: who-votes}")).challenge == PosedProblem("who-votes", 1)
+    assert scenario_of(tmp_path / "with", with_challenge("{type: who-votes}")).challenge == ProblemSpec("who-votes", 1)
 
 
 @pytest.mark.parametrize("value", ["puzzle", "{level: 1}", "{type: puzzle, level: one}", "{type: puzzle, seed: 1}"])

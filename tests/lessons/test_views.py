@@ -9,7 +9,7 @@ import pytest
 from app.learning.lessons.acts import StepAction
 from app.learning.lessons.blocks import BlockField
 from app.learning.lessons.error import Place, ScriptError
-from app.learning.lessons.model import Layout, Step
+from app.learning.lessons.model import Step, StepLayout
 from app.learning.lessons.views import (
     folded_panels,
     introduced_parts,
@@ -32,13 +32,13 @@ def step(shows: str = "") -> Step:
 @pytest.mark.parametrize(
     ("text", "parsed"),
     [
-        ("stage terms", Layout(shows=("stage", "terms"))),
-        ("only logs state", Layout(views=("logs", "state"))),
-        ("at S1-S2 leader", Layout(targets=("S1-S2", "leader"))),
-        ("tools only stage at S1:4..7 all:2", Layout(("tools",), ("stage",), ("S1:4..7", "all:2"))),
+        ("stage terms", StepLayout(shows=("stage", "terms"))),
+        ("only logs state", StepLayout(views=("logs", "state"))),
+        ("at S1-S2 leader", StepLayout(targets=("S1-S2", "leader"))),
+        ("tools only stage at S1:4..7 all:2", StepLayout(("tools",), ("stage",), ("S1:4..7", "all:2"))),
     ],
 )
-def test_each_clause_is_optional(text: str, parsed: Layout) -> None:
+def test_each_clause_is_optional(text: str, parsed: StepLayout) -> None:
     assert parse_shows(BlockField(text, PLACE)) == parsed
 
 

@@ -8,7 +8,7 @@ from typing import Any
 
 from app.common.languages import Words
 from app.learning.handbook.chapters import Chapter
-from app.learning.lessons.model import PosedProblem, Scenario, SectionQuestion, SectionToRead
+from app.learning.lessons.model import ProblemSpec, Scenario, SectionQuestion, SectionToRead
 from app.learning.lessons.path import Stop, after_reading, lab_path
 from app.learning.practice.documents import translate
 from app.learning.practice.syllabus import syllabus_document
@@ -50,8 +50,8 @@ def section_endings(chapter: Chapter, words: Words) -> dict[str, SectionEnding]:
     lesson = chapter.lesson
     tasks = {each["name"]: each["summary"] for each in translate(syllabus_document(), words)["types"]}
 
-    def describe(question: SectionQuestion | PosedProblem | None) -> dict[str, Any] | None:
-        if not isinstance(question, PosedProblem) or question.type not in tasks:
+    def describe(question: SectionQuestion | ProblemSpec | None) -> dict[str, Any] | None:
+        if not isinstance(question, ProblemSpec) or question.type not in tasks:
             return None
         return {"type": question.type, "level": question.level, "task": tasks[question.type]}
 

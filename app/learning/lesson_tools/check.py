@@ -25,7 +25,7 @@ from app.learning.lesson_tools.wording import old_names, style_warnings, wording
 from app.learning.lessons.error import ScriptError
 from app.learning.lessons.files import FOLDER
 from app.learning.lessons.load import LESSON_FILE, SCENARIO_FILE, load, misnamed
-from app.learning.lessons.model import BrokenLesson, Catalogue, Lesson, PosedProblem, Scenario, TranslationReport
+from app.learning.lessons.model import BrokenLesson, Catalogue, Lesson, ProblemSpec, Scenario, TranslationReport
 from raft_core.practice import LEVELS, TYPES, ProblemKey, with_topic
 from raft_core.text import printable
 
@@ -135,11 +135,11 @@ def unknown_challenge(scenario: Scenario) -> Iterator[str]:
     """Yield a problem for each unknown type, level or topic in the scenario's challenge, exercise or reading."""
     in_sections = ((f"path.md: problem {section.id}", section.question) for section in scenario.reading)
     for key, challenge in (("challenge", scenario.challenge), ("exercise", scenario.exercise), *in_sections):
-        if isinstance(challenge, PosedProblem):
+        if isinstance(challenge, ProblemSpec):
             yield from (f"{key}: {problem}" for problem in _unknown_parts(challenge))
 
 
-def _unknown_parts(challenge: PosedProblem) -> Iterator[str]:
+def _unknown_parts(challenge: ProblemSpec) -> Iterator[str]:
     if challenge.type not in TYPES:
         yield f"there is no problem type {challenge.type!r}; the types are {', '.join(TYPES)}"
     elif challenge.level not in LEVELS:

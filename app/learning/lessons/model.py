@@ -127,7 +127,7 @@ class Playback:
 
 
 @dataclass(slots=True, frozen=True)
-class Layout:
+class StepLayout:
     """What the lab shows and offers during a step. `views.py` lists the legal values."""
 
     shows: tuple[str, ...] = ()  # the parts of the lab that the step introduces
@@ -158,7 +158,7 @@ class Step:
     _: KW_ONLY
     task: Guided | OpenEnded | InTurns = Guided()
     playback: Playback = Playback()
-    layout: Layout = Layout()
+    layout: StepLayout = StepLayout()
     claims: tuple[Claim, ...] = ()
     figure: Figure | None = None
     is_detour: bool = False  # whether the next step undoes this one's actions
@@ -180,7 +180,7 @@ def _group_earlier_fields(args: tuple[Any, ...], kwargs: dict[str, Any]) -> dict
     """Convert the arguments of a call that was written for the released `Step`, which had no parts."""
     later = ("pace", "shows", "begins_us", "claims", "views", "targets", "gestures", "solution")
     given = dict(zip((*Step.__match_args__, *later), args, strict=False), **kwargs)
-    for part, blank in (("playback", Playback()), ("layout", Layout())):
+    for part, blank in (("playback", Playback()), ("layout", StepLayout())):
         if values := {name: given.pop(name) for name in blank.__match_args__ if name in given}:
             given[part] = replace(given.get(part, blank), **values)
     if (solution := given.pop("solution", None)) is not None:
@@ -204,7 +204,7 @@ for _path in (
 
 
 @dataclass(slots=True, frozen=True)
-class PosedProblem:
+class ProblemSpec:
     """The type and level of a practice problem that follows a scenario or a section of a chapter."""
 
     type: str
@@ -239,7 +239,7 @@ class SectionToRead:
     id: str
     title: str
     minutes: int
-    question: SectionQuestion | PosedProblem | None
+    question: SectionQuestion | ProblemSpec | None
     optional: tuple[SectionToRead, ...] = ()
 
 
@@ -268,11 +268,11 @@ class Scenario:
     folder: Path
     program: str = ""
     fingerprint: str = ""
-    challenge: PosedProblem | None = None
+    challenge: ProblemSpec | None = None
     language: str = "en"
     english: tuple[str, ...] = ()
     is_core: bool = True
-    exercise: PosedProblem | None = None
+    exercise: ProblemSpec | None = None
     reading: tuple[SectionToRead, ...] = ()
 
     @property

@@ -37,7 +37,7 @@ from app.learning.lessons.model import (
     Mode,
     OpenEnded,
     Playback,
-    PosedProblem,
+    ProblemSpec,
     Scenario,
     Step,
     TimingExercise,
@@ -166,7 +166,7 @@ def _check_detours(blocks: Sequence[Block], steps: Sequence[Step]) -> None:
             raise LessonError(block.place, "a detour that never ends", "a next step whose first action is rewind")
 
 
-def _challenge(front: FrontMatter, key: str) -> PosedProblem | None:
+def _challenge(front: FrontMatter, key: str) -> ProblemSpec | None:
     """Parse a problem. `lessons check` looks it up, so that a stored revision loads even if its type is gone."""
     if key not in front.values:
         return None
@@ -176,7 +176,7 @@ def _challenge(front: FrontMatter, key: str) -> PosedProblem | None:
     if not is_typed or values.keys() - {"type", "level", "topic"}:
         legal = "a type with an optional level and topic, such as {type: puzzle, level: 1, topic: two-leaders}"
         raise LessonError(front.places[key], shown(str(values)), legal, key)
-    return PosedProblem(str(name), level, topic)
+    return ProblemSpec(str(name), level, topic)
 
 
 def _step(block: Block, earlier: Sequence[str], outer: Scope, source: ScenarioSource) -> Step:

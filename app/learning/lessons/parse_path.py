@@ -16,7 +16,7 @@ from app.learning.lessons.containers import (
     text_of,
 )
 from app.learning.lessons.error import LessonError, shown, unknown_word
-from app.learning.lessons.model import PosedProblem, SectionOption, SectionQuestion, SectionToRead
+from app.learning.lessons.model import ProblemSpec, SectionOption, SectionQuestion, SectionToRead
 from app.learning.lessons.render import html_of, plain, word_count
 from app.learning.lessons.shuffle import shuffled
 from app.learning.lessons.translation import Document
@@ -59,7 +59,7 @@ def optional_parts(section: Block) -> list[Block]:
     return [block for block in section.blocks if block.kind == OPTIONAL]
 
 
-def _section(block: Block, questions: Mapping[str, SectionQuestion | PosedProblem]) -> SectionToRead:
+def _section(block: Block, questions: Mapping[str, SectionQuestion | ProblemSpec]) -> SectionToRead:
     question = questions.get(block.name)
     # Counting the Markdown is close enough, and spares every command that loads lessons the rendering.
     words = sum(word_count(each.prose) for each in (block, *block.blocks) if each.kind != OPTIONAL)
@@ -70,7 +70,7 @@ def _section(block: Block, questions: Mapping[str, SectionQuestion | PosedProble
 
 def _questions(
     whole: Block, sections: Sequence[str], optional: Sequence[str]
-) -> Iterator[tuple[str, SectionQuestion | PosedProblem]]:
+) -> Iterator[tuple[str, SectionQuestion | ProblemSpec]]:
     allow_blocks(whole, ("question", "problem"), "a path")
     if stray := next((part for part in whole.parts if isinstance(part, Prose)), None):
         raise LessonError(stray.place, shown(stray.text.splitlines()[0]), "::: question and the name of its section")
@@ -104,11 +104,11 @@ def _option(block: Block, answer: str) -> SectionOption:
     return SectionOption(plain(text_of(block)), plain(required(block, "because").value), block.name == answer)
 
 
-def _problem(block: Block) -> PosedProblem:
+def _problem(block: Block) -> ProblemSpec:
     """Parse a practice problem. `lessons check` looks up its type and level."""
     allow_fields(block, ("type", "level"))
     allow_blocks(block, (), "a problem")
     level = required(block, "level")
     if not level.value.isdecimal():
         raise LessonError(level.place, shown(level.value), "the number of a level")
-    return PosedProblem(required(block, "type").value, int(level.value))
+    return ProblemSpec(required(block, "type").value, int(level.value))

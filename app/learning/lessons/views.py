@@ -9,7 +9,7 @@ from typing import Final
 
 from app.learning.lessons.blocks import Block, BlockField
 from app.learning.lessons.error import LessonError, shown, unknown_word
-from app.learning.lessons.model import Layout, Step
+from app.learning.lessons.model import Step, StepLayout
 from raft_core.ids import SERVER_NAMES
 
 PARTS: Final = ("stage", "terms", "logs", "timeline", "clients", "inspector", "tools")
@@ -56,7 +56,7 @@ _TARGET: Final = re.compile(r"S\d+|S\d+-S\d+|(?:S\d+|leader|all):\d{1,6}(?:\.\.\
 _CLAUSES: Final = re.compile(r"(?P<parts>.*?)(?:\bonly\b(?P<views>.*?))?(?:\bat\b(?P<targets>.*))?", re.DOTALL)
 
 
-def parse_layout(step: Block) -> Layout:
+def parse_layout(step: Block) -> StepLayout:
     """Parse a step's fields `shows`, `subjects`, `viewpoint` and `gestures`."""
     return replace(
         parse_shows(step.fields.get("shows")),
@@ -66,11 +66,11 @@ def parse_layout(step: Block) -> Layout:
     )
 
 
-def parse_shows(field: BlockField | None) -> Layout:
+def parse_shows(field: BlockField | None) -> StepLayout:
     """Parse a step's `shows`. Raise ScriptError for an unknown word or an empty clause."""
     found = _CLAUSES.fullmatch(field.value) if field is not None else None
     if field is None or found is None:
-        return Layout()
+        return StepLayout()
     parts, views, targets = (tuple((clause or "").split()) for clause in found.groups())
     for words, legal, kind in ((parts, PARTS, "part of the lab"), (views, VIEWS, "view")):
         for word in words:
@@ -84,7 +84,7 @@ def parse_shows(field: BlockField | None) -> Layout:
     for target in targets:
         if target not in NAMED_TARGETS and not _TARGET.fullmatch(target):
             raise LessonError(field.place, shown(target), legal_targets)
-    return Layout(parts, views, targets)
+    return StepLayout(parts, views, targets)
 
 
 def parse_views(field: BlockField | None) -> tuple[str, ...]:

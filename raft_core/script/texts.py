@@ -96,7 +96,7 @@ class Problems(Texts):
     not_a_percentage = Text("it is not a percentage")
     over_100_percent = Text("it is more than 100%")
     not_a_variant = Text("it is not a variant")
-    no_time = Text("{setting} must be above zero")
+    no_time = Text("it leaves {setting} no time")
     own_timeout = Text(
         "to let {server} start an election first, give it a shorter timeout: `server {server} election_timeout=100ms`. "
         "That isn't a guarantee: a server whose log is behind still loses"

@@ -32,7 +32,7 @@ def test_wrong_answer_scores_zero_and_gets_feedback() -> None:
     assert (first.state, first.earned, first.worth) == ("wrong", 0, 1)
     assert first.choice == "Ask whether any other server still hears from a leader"
     assert first.right_says == "Start an election and vote for itself"
-    assert first.feedback.startswith("That is PreVote, an extension in lesson 3.")
+    assert first.feedback.startswith("That's PreVote, an extension in lesson 3.")
     assert "S4 increments its term" in first.feedback
 
 

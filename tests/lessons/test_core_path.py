@@ -44,7 +44,7 @@ QUOTES = {
     "why automatic failover needs it": "needs consensus to choose one leader",
     "what FLP assumes": "no limit to how long it may take",
     "what FLP states": "no deterministic consensus protocol can guarantee that it will ever decide",
-    "how Raft gets round it": "it assumes partial synchrony",
+    "how Raft gets around it": "it assumes partial synchrony",
     "from the request to the answer": "Each running follower wrote the entry to disk, then acknowledged it",
     "the followers' state machines": "applies the entries up to that index in order",
     "a follower's disk": "to disk before it responds",
@@ -57,7 +57,7 @@ QUOTES = {
     "snapshot rate": "logs are compacted too early",
     "what a lease assumes": "bounded clock drift",
     "read-index or a lease": "Choose a lease only if",
-    "which side goes on": "only a side with a majority of all servers makes progress",
+    "which side continues": "only a side with a majority of all servers makes progress",
     "entries after healing": "uncommitted entries that conflict",
     "odd sizes": "That's why odd sizes are preferred",
 }

@@ -264,12 +264,12 @@ def test_an_option_that_is_true_from_the_start_is_reported():
 @pytest.mark.parametrize(
     ("content", "says"),
     [
-        (b"PK not a ZIP", "not a ZIP file"),
-        (zipped({"01-a/lesson.md": "x"}, zipfile.ZIP_BZIP2), "not a ZIP file"),
+        (b"PK not a ZIP", "isn't a readable ZIP file"),
+        (zipped({"01-a/lesson.md": "x"}, zipfile.ZIP_BZIP2), "isn't a readable ZIP file"),
         (zipped({"01-a/scenario.md": ""}), "exactly one lesson"),
         (zipped({"01-a/lesson.md": "", "01-a/../../x": ""}), "is outside"),
         (zipped({"01-a/lesson.md": "", "notes.txt": ""}), "is outside"),
-        (zipped({"01-a/lesson.md": "", "01-a/x.png": b"\x89PNG\xff"}), "not UTF-8"),
+        (zipped({"01-a/lesson.md": "", "01-a/x.png": b"\x89PNG\xff"}), "isn't UTF-8"),
         (zipped({"01-a/lesson.md": "0" * 20 * MAX_ARCHIVE_BYTES}), "at most 100 files"),
         (zipped({f"01-a/{number}": "" for number in range(MAX_FILES + 1)}), "at most 100 files"),
     ],

@@ -81,7 +81,7 @@ def test_a_picked_entry_is_a_server_and_an_index() -> None:
     room.do("client c1 put x 1 to=S1")
     room.run(0)
     assert shown(room)["candidates"] == ["S1:1", "S1:2", "S1:3"]
-    with pytest.raises(AnswerRefused, match="'S2:3' is not an answer to what-is-lost; answers are S1:1, S1:2, S1:3"):
+    with pytest.raises(AnswerRefused, match="'S2:3' isn't an answer to what-is-lost; the answers are S1:1, S1:2, S1:3"):
         room.answer("S2:3")
     room.answer("S1:2")
     room.do("crash S1")
@@ -155,7 +155,7 @@ def test_simultaneous_items_may_be_in_either_order() -> None:
 @pytest.mark.parametrize("order", ["append", "append,append,persist,commit", "append,persist,commit,learn,sleep", ""])
 def test_order_must_list_each_item_once(order: str) -> None:
     room = asking("order-the-steps", "timeout S1", seconds=5)
-    with pytest.raises(AnswerRefused, match="each once, in an order"):
+    with pytest.raises(AnswerRefused, match="each once, in order"):
         room.answer(order)
 
 
@@ -288,5 +288,5 @@ def test_forking_before_an_open_design_closes_it() -> None:
     room = at_the_choice()
     room.fork(0)
     assert room.progress.held is None
-    with pytest.raises(AnswerRefused, match="question what-guards is not open"):
+    with pytest.raises(AnswerRefused, match="question what-guards isn't open"):
         room.answer("pre-vote", "what-guards")

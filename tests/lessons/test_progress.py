@@ -207,8 +207,8 @@ def test_open_question_is_skipped_when_an_action_decides_it(asking: Room) -> Non
 @pytest.mark.parametrize(
     ("question", "choice", "says"),
     [
-        ("what", "sits", "'sits' is not an answer to what; answers are stands, waits"),
-        ("whence", "stands", "question whence is not open; the open question is what"),
+        ("what", "sits", "'sits' isn't an answer to what; the answers are stands, waits"),
+        ("whence", "stands", "question whence isn't open; the open question is what"),
     ],
 )
 def test_invalid_answer_is_rejected_with_the_valid_choices(asking: Room, question: str, choice: str, says: str) -> None:
@@ -218,7 +218,7 @@ def test_invalid_answer_is_rejected_with_the_valid_choices(asking: Room, questio
 
 def test_second_answer_is_rejected(asking: Room) -> None:
     asking.progress.answer("what", "waits")
-    with pytest.raises(AnswerRefused, match="is already answered; the first answer counts"):
+    with pytest.raises(AnswerRefused, match="was already answered; the first answer counts"):
         asking.progress.answer("what", "stands")
 
 

@@ -129,7 +129,7 @@ def test_existing_file_is_not_overwritten(capsys: pytest.CaptureFixture[str]) ->
     ("change", "says"),
     [
         (("crash S2", "crash S3"), "the trace differs from its replay at event"),
-        (('"type":"end"', '"type":"and"'), "is not a type of line"),
+        (('"type":"end"', '"type":"and"'), "is not a line type"),
     ],
 )
 def test_invalid_trace_exits_with_status_2(

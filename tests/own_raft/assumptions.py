@@ -11,7 +11,7 @@ FREEDOMS: Final = {
     "give its timers any names": {"features": ("own timer names",)},
     "have a heartbeat timer for each follower": {"features": ("a timer for each follower",)},
     "have one timer that ticks": {"features": ("one ticking timer",)},
-    "compare `now` with a deadline when a timer runs out": {"features": ("timers that check the clock",)},
+    "compare `now` with a deadline when a timer expires": {"features": ("timers that check the clock",)},
     "send only on ticks": {"features": ("sends only on ticks",)},
     "read messages only on ticks": {"features": ("reads only on ticks",)},
     "keep one request in flight for each follower": {"features": ("one request in flight",)},

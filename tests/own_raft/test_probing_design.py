@@ -80,7 +80,7 @@ def test_a_snapshot_of_another_term_is_blamed_and_not_the_tick_that_applies():
 def test_a_commit_on_a_tick_is_compared_with_the_replies():
     counts_sent = "else self.match.get(server, 0) for", "else self.next.get(server, 1) - 1 for"
     check = failure(TICKING.build(changed(*COMMITS_ON_TICKS, *counts_sent)), "half of the servers")
-    assert "had its tick timer run out. Your program's commitIndex is" in check.cause.says
+    assert "had its tick timer expire. Your program's commitIndex is" in check.cause.says
 
 
 def test_why_compares_a_commit_on_a_tick_too():

@@ -166,7 +166,7 @@ def test_a_check_is_selected_by_a_part_of_its_name_or_title() -> None:
     assert select("replication", None, "schedules") == (STAGES[1:3], "schedules of faults")
     with pytest.raises(SelectionError, match="fits several checks:\n  an-old-vote-does-not-count\n"):
         select(None, "election", "vote")
-    with pytest.raises(SelectionError, match="'glory' is no check; the checks are:\n  a-command-is-committed"):
+    with pytest.raises(SelectionError, match="'glory' is not a check; the checks are:\n  a-command-is-committed"):
         select(None, "safety", "glory")
 
 

@@ -246,9 +246,9 @@ def test_a_step_takes_and_returns_the_fields_that_are_now_in_its_parts():
 
 def test_answers_check_a_question_by_its_id(answers):
     answers.check("what", "waits")
-    with pytest.raises(AnswerRefused, match="not an answer"):
+    with pytest.raises(AnswerRefused, match="isn't an answer"):
         answers.check("what", "flies")
-    with pytest.raises(AnswerRefused, match="not open"):
+    with pytest.raises(AnswerRefused, match="isn't open"):
         answers.check("other", "waits")
     answers.close("waits")
     with pytest.raises(AnswerRefused, match="already answered"):

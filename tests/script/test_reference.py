@@ -66,15 +66,15 @@ def test_an_action_is_carried_out_or_refused_for_the_state_of_the_cluster(line):
 
 
 def test_every_setting_takes_its_default():
-    defaults = {key: row[1] for row in rows("Set-up") for key in quoted(row[0])} | {"edition": "3"}
+    defaults = {key: row[1] for row in rows("Setup") for key in quoted(row[0])} | {"edition": "3"}
     stated = " ".join(f"{key}={value}" for key, value in defaults.items())
     assert parse(f"cluster S1 S2 S3 {stated}").scenario == parse("cluster S1 S2 S3").scenario
-    fixed = ["edition", *quoted(re.search(r"in a running cluster, except (.*)", section("Set-up"))[1])]
+    fixed = ["edition", *quoted(re.search(r"in a running cluster, except (.*)", section("Setup"))[1])]
     run_lines("\n".join(f"set {key}={value}" for key, value in defaults.items() if key not in fixed))
 
 
 def test_every_example_of_a_set_up_runs():
-    [block] = re.findall(r"```text\n(.*?)```", section("Set-up"), re.DOTALL)
+    [block] = re.findall(r"```text\n(.*?)```", section("Setup"), re.DOTALL)
     more = ["server S2 election_timeout=170ms", "server S3 term=3 snapshot=5@3 log=3 down"]
     assert run(parse("\n".join([block, *more, "run 1s"]))).passed
     assert run(parse("cluster S1 S2 S3 learners=S4,S5\nrun 1s")).passed

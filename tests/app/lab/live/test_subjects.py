@@ -74,8 +74,8 @@ def test_a_write_that_only_one_of_two_leaders_lacks_is_lost_on_that_one():
 def test_a_stale_local_read_is_the_headline_until_the_next_move():
     script = f"{THREE}{WRITTEN}isolate S3; client c1 put x 2; run 1s; client c2 get x read=local to=S3; crash S2"
     steps = pictures(script)
-    assert steps[-1]["first"] == "A client read x = 1 after x = 2 was confirmed."
-    assert steps[-1]["second"].startswith("No property of Raft is broken")
+    assert steps[-1]["first"] == "A client read x = 1 after x = 2 was acknowledged."
+    assert steps[-1]["second"].startswith("No Raft property is broken")
     assert pictures(script, movedAt=len(steps))[-1]["first"].startswith("S2 crashed")
 
 
@@ -117,7 +117,7 @@ def test_values_alone_are_drawn_as_state_machines():
 
 def test_a_reconnected_server_that_catches_up_is_the_headline():
     script = f"{THREE} timers=manual{WRITTEN}isolate S3; client c1 put x 2; settle; heal; heartbeat S1; settle"
-    assert pictures(script)[-1]["first"] == "S3 is back, and has learned that x = 2 is committed."
+    assert pictures(script)[-1]["first"] == "S3 is back and has learned that x = 2 is committed."
 
 
 def test_a_server_whose_vote_is_needed_is_not_called_a_learner():

@@ -27,13 +27,13 @@ def lines(script, which="first", **view):
 def test_the_first_line_counts_votes_copies_and_confirmations():
     assert lines(REQUESTS + "isolate S1; client c1 put x 3; run 50ms") == [
         "S1 asks for votes in term 1.",
-        "S1 has 2 of the 3 votes that it needs.",
+        "S1 has 2 of the 3 votes it needs.",
         "S1 won the election for term 1.",
         "S1 added x = 2 to its log.",
-        "2 of 5 have stored x = 2, as far as S1 knows. It needs 3.",
+        "As far as S1 knows, 2 of 5 have stored x = 2. It needs 3.",
         "S1 committed x = 2.",
-        "S1 has 1 of the 3 confirmations that it needs for the read.",
-        "S1 has 2 of the 3 confirmations that it needs for the read.",
+        "S1 has 1 of the 3 confirmations it needs for the read.",
+        "S1 has 2 of the 3 confirmations it needs for the read.",
         "The client got its answer from S1.",
         "S1 was cut off from all other servers.",
         "S1 added x = 3 to its log.",
@@ -48,7 +48,7 @@ def test_a_vote_that_is_kept_for_ever_is_not_dated_to_the_new_term():
 
 def test_a_refusal_replaces_the_count_only_where_the_run_has_stopped():
     script = TYPED + "timeout S3; settle"
-    assert lines(script) == ["S3 asks for votes in term 5.", "S3 has 1 of the 2 votes that it needs."]
+    assert lines(script) == ["S3 asks for votes in term 5.", "S3 has 1 of the 2 votes it needs."]
     refusal = "S1 refused to vote for S3 in term 5. S3's last entry is from term 1, but S1's is from term 4."
     assert refusal in lines(script, playing=False)
     assert "last entry" not in " ".join(lines(script, playing=False, awaitsAnswer=True))
@@ -80,20 +80,20 @@ def test_neither_line_answers_an_open_question(view):
 def test_a_membership_change_is_proposed_counted_and_committed():
     assert lines(LED + "remove S2; run 50ms; isolate S2; add S6; cut S2-S6; run 50ms")[3:] == [
         "S1 proposes the removal of S2.",
-        "2 of 4 have stored the removal of S2, as far as S1 knows. It needs 3.",
+        "As far as S1 knows, 2 of 4 have stored the removal of S2. It needs 3.",
         "S1 committed the removal of S2.",
         "S2 was cut off from all other servers.",
         "S1 proposes the addition of S6.",
-        "2 of 5 have stored the addition of S6, as far as S1 knows. It needs 3.",
+        "As far as S1 knows, 2 of 5 have stored the addition of S6. It needs 3.",
         "S1 committed the addition of S6.",
     ]
 
 
 def test_a_removed_server_is_named_for_as_long_as_it_disrupts():
-    cause = "Writes will be interrupted. S2 was removed but does not know it."
+    cause = "Writes will be interrupted. S2 was removed but doesn't know it."
     assert lines(LED + "remove S2; run 2s", "second")[-2:] == [
         f"{cause} When it times out, it will force an election.",
-        f"{cause} Its elections depose each leader.",
+        f"{cause} Its elections keep deposing the leader.",
     ]
 
 
@@ -101,10 +101,10 @@ def test_a_removed_server_is_named_for_as_long_as_it_disrupts():
 def test_the_second_line_names_the_cause_of_what_keeps_happening():
     causes = {
         LED + "isolate S5; run 900ms": "S5 keeps asking for votes, but no majority can answer it.",
-        LED + "set pre_vote=on; cut S1>S5; run 900ms": "because it cannot hear S1.",
-        LED + "reconfigure S1 S2 S3; run 100ms": "S4 and S5 were removed but do not know it.",
+        LED + "set pre_vote=on; cut S1>S5; run 900ms": "because it can't hear S1.",
+        LED + "reconfigure S1 S2 S3; run 100ms": "S4 and S5 were removed but don't know it.",
         f"{FIVE} variant=equal_timeouts\nrun 400ms": "Term 1 had 5 candidates, and none got a majority.",
-        f"{FIVE} heartbeat=400ms\nrun 800ms": "timers run out before a heartbeat arrives.",
+        f"{FIVE} heartbeat=400ms\nrun 800ms": "timers expire before a heartbeat arrives.",
         f"{FIVE} timers=manual\ntimeout S1; timeout S1": "too few votes arrived in time.",
         TYPED + "timeout S3; settle; timeout S3": "S3 was refused before: S3's last entry is term 1",
         TYPED + "timeout S1; settle": "S2 refuses until S1 finds where their logs agree.",
@@ -132,7 +132,7 @@ def end_of(case, **view):
 
 def test_a_stale_read_is_marked_however_many_requests_follow_the_write():
     end = end_of("status/stale-read-after-many-writes.raft")
-    assert end["first"] == "A client read x = none after x = 1 was confirmed."
+    assert end["first"] == "A client read x = none after x = 1 was acknowledged."
     assert end["answers"][0] == "Read x locally: none, stale"
 
 
@@ -140,7 +140,7 @@ def test_a_stale_local_read_stays_in_the_headline_above_the_next_fault():
     script = LED + "isolate S5; client c1 put x 1; run 100ms; client c2 get x to=S5 read=local; run 20ms; crash S4"
     session, broadcast = broadcast_of(script)
     [[*_, before, end]] = told([broadcast], role="control", movedAt=session.main.last_position)
-    assert before["first"] == end["first"] == "A client read x = none after x = 1 was confirmed."
+    assert before["first"] == end["first"] == "A client read x = none after x = 1 was acknowledged."
     assert end["second"].startswith("S4 crashed. Writes can commit")
     assert "Read x locally: none, stale" in end["answers"]
 
@@ -177,11 +177,11 @@ def test_a_missing_majority_comes_before_a_removed_server():
 @pytest.mark.parametrize(
     ("faults", "says"),
     [
-        ("partition S1 S2 | S3 S4 | S5", "No server reaches a majority, which is 3 of 5."),
-        ("partition S1 S2 | S3 S4 S5; disk S4 hang", "No server reaches 3 of 5 that can store entries."),
+        ("partition S1 S2 | S3 S4 | S5", "No server can reach a majority (3 of 5)."),
+        ("partition S1 S2 | S3 S4 S5; disk S4 hang", "No server can reach 3 of 5 that can store entries."),
         (
             "partition S1 | S2 S3 | S4 | S5; reconfigure S1 S4 S5",
-            "No server reaches a majority, which is 3 of 5 old and 2 of 3 new voters.",
+            "No server can reach a majority (3 of 5 old and 2 of 3 new voters).",
         ),
     ],
 )

@@ -112,7 +112,7 @@ def test_a_write_that_the_new_leader_lacks_is_the_subject_and_reaches_the_goal()
     run, broadcast = play(f"{LONGEST_LOG}timeout S1; run until leader = S1")
     assert not run.status.latest.wrong_answers
     [[*_, says]] = told([broadcast], role="control")
-    assert says["first"] == "The client was told that x = 6 was stored. Another entry has its place on S1."
+    assert says["first"] == "The client was told that x = 6 was stored. A different entry is in its place on S1."
     assert says["verdict"]["row"] == ["c1", 1, "OK, but lost on S1"]
     assert finish(find_success(run, "lost_write", run.branch.last_position)).harm == "lost_write"
 
@@ -129,4 +129,4 @@ def test_a_harm_stays_above_later_trouble_until_it_is_dismissed():
 
 def test_a_deposed_leader_is_not_said_to_reach_a_majority():
     [[*_, says]] = told([play(LONGEST_LOG.replace("; heartbeat S1; settle", ""))[1]], role="control")
-    assert says["second"] == "S1 still leads term 1, but a later term has begun on S3."
+    assert says["second"] == "S1 still leads term 1, but S3 moved on to a later term."

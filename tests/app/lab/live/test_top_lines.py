@@ -37,7 +37,7 @@ def test_the_first_line_counts_votes_copies_and_confirmations():
         "The client got its answer from S1.",
         "S1 was cut off from all other servers.",
         "S1 added x = 3 to its log.",
-        "1 of 5 has stored x = 3, as far as S1 knows. It needs 3.",
+        "As far as S1 knows, 1 of 5 has stored x = 3. It needs 3.",
     ]
 
 

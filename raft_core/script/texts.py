@@ -118,7 +118,7 @@ class Problems(Texts):
 
 
 class WordKinds(Texts):
-    """The kinds of word that complete "that is no ..."."""
+    """The kinds of word that complete "that is not a valid ..."."""
 
     directive = Text("directive")
     option = Text("key=value")

@@ -14,7 +14,7 @@ IN_SCENARIO = [
     (
         "::: step win",
         "::: stop win",
-        ":82:5: found 'stop': that is no part of the scenario",
+        ":82:5: found 'stop': that is not a valid part of the scenario",
         "Legal here: step, notes.",
     ),
     ("::: step win", "::: step", ":82:5: found a step without a name", "::: step and a name of lower-case letters"),
@@ -34,19 +34,24 @@ IN_SCENARIO = [
     ("::: step stand", "Hello\n\n::: step stand", ":9:1: found 'Hello': text outside of a step", "lesson.md"),
     # Fields.
     ("title: Win\n", "", ":82:5: found a step without title", "title: and its value"),
-    ("title: Win", "titel: Win", ":83:1: found 'titel': that is no field of a step", "did you mean title?"),
+    ("title: Win", "titel: Win", ":83:1: found 'titel': that is not a valid field of a step", "did you mean title?"),
     ("title: Win", "title: Win\ntitle: Lose", ":84:1: found 'title': it was given above", "each field once"),
     ("title: Win", "title:", "found a step without title", "title: and its value"),
     ("source: §5.2\n\nLet", "Let", "found a step without source", "source: and its value"),
     ("points: 3", "points: many", "found 'many'", "points from 0 to 100"),
     ("optional: yes", "optional: perhaps", "found 'perhaps'", "yes or no"),
     # Goals.
-    ("eventually: leader = S3", "eventually: leeder = S3", ":89:13: found 'leeder': that is no name", "leader"),
+    (
+        "eventually: leader = S3",
+        "eventually: leeder = S3",
+        ":89:13: found 'leeder': that is not a valid name",
+        "leader",
+    ),
     ("eventually: leader = S3", "eventually: leader = S3 and", "found the end of the line", "a predicate"),
     (
         "eventually: leader = S3",
         "eventually: S4.up",
-        ":89:13: found 'S4': that is no server of this cluster",
+        ":89:13: found 'S4': that is not a valid server of this cluster",
         "S1, S2, S3",
     ),
     ("S3.voted_for = S3", "S3.voted = S3", ":46:34: found 'S3.voted'", "S3.voted_for"),
@@ -63,7 +68,7 @@ IN_SCENARIO = [
     ),
     # Questions.
     ("ask: start", "ask: S3.rule = candidate", "found 'S3.rule'", "S3.role"),
-    ("answer: stands", "answer: sits", "found 'sits': that is no option of this question", "stands, waits"),
+    ("answer: stands", "answer: sits", "found 'sits': that is not a valid option of this question", "stands, waits"),
     ("answer: stands\n", "", "found a predict without answer", "answer: and its value"),
     ("aim: A follower asks first.\n", "", "found a predict without aim", "aim: and its value"),
     (
@@ -82,7 +87,12 @@ IN_SCENARIO = [
     # Front matter.
     ("minutes: 3", "minutes: soon", ":5:10: found 'soon': minutes", "a whole number from 1 to 120"),
     ("minutes: 3\n", "", ":1:1: found front matter without minutes", "minutes: and its value"),
-    ("minutes: 3", "minuets: 3", "found 'minuets': that is no key of the front matter", "did you mean minutes?"),
+    (
+        "minutes: 3",
+        "minuets: 3",
+        "found 'minuets': that is not a valid key of the front matter",
+        "did you mean minutes?",
+    ),
     ("minutes: 3", "minutes: 3\nminutes: 4", ":6:1: found 'minutes': it was given above", "each key once"),
     (
         "minutes: 3",

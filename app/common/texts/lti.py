@@ -37,7 +37,7 @@ class Launches(Texts):
     bad_target = Text("The platform launched a different address than it announced.")
     not_our_address = Text("The platform launches an address other than the lab's, which is {home}.")
     no_class_yet = Text("The lecture hasn't started yet. Click the link again once it starts.")
-    teachers_only = Text("Only the course's instructors can add links to it.")
+    teachers_only = Text("Only the course's staff can add links to it.")
     no_links_wanted = Text("Your platform doesn't accept tool links here.")
     bad_return = Text("{name} wants the response sent to {url}, which isn't registered as one of its addresses.")
     not_registered = Text("{name} and the lab couldn't register with each other: {reason}.")

@@ -20,7 +20,7 @@ const WARNING_ADVICE = {
   past_due: t("All work counts as late. If the link comes from an earlier term, change the due date."),
   copied: t("Its due date had passed, so it no longer has one. Set a new one."),
   invalid_due: t(
-    "It has no due date now. Set one here, or write it in the link as 2027-01-15T23:59+01:00.",
+    "The assignment has no due date now. Set one here, or write it in the link as 2027-01-15T23:59+01:00.",
   ),
   no_column: t("Its grades stay on this page."),
 };

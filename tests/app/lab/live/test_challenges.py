@@ -118,7 +118,7 @@ def test_a_run_without_faults_is_red_only_if_something_has_suffered():
         if any(each["isRed"] or "afety" in each["first"] + each["second"] for each in lines[variant]):
             worlds = (session.timeline.world(session.main, at) for at in range(session.main.last_position + 1))
             assert any(map(has_suffered, worlds)), variant
-    risks = {each["second"] for each in lines["waits_for_all"] if "not as in Raft: " in each["first"]}
+    risks = {each["second"] for each in lines["waits_for_all"] if "unlike Raft: " in each["first"]}
     assert risks == {"No harm so far. Writes can now wait longer than they need to."}
 
 

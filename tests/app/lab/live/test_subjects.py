@@ -24,7 +24,7 @@ def pictures(script, **view):
         ("lost_write", "was stored.", "OK, but lost"),
         ("stale_read", "A client read", ", stale"),
         ("ran_twice", "It ran twice.", "ran twice"),
-        ("false_failure", "It took effect.", "refused, but done"),
+        ("false_failure", "but it took effect.", "refused, but done"),
     ],
 )
 def test_every_demonstration_ends_with_its_harm_in_the_picture(harm, headline, answer):

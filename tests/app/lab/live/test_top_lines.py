@@ -100,13 +100,13 @@ def test_a_removed_server_is_named_for_as_long_as_it_disrupts():
 @pytest.mark.slow
 def test_the_second_line_names_the_cause_of_what_keeps_happening():
     causes = {
-        LED + "isolate S5; run 900ms": "S5 keeps asking for votes, but no majority can answer it.",
-        LED + "set pre_vote=on; cut S1>S5; run 900ms": "because it can't hear S1.",
+        LED + "isolate S5; run 900ms": "S5 keeps asking for votes but can't get answers from a majority.",
+        LED + "set pre_vote=on; cut S1>S5; run 900ms": "because it can't hear from S1.",
         LED + "reconfigure S1 S2 S3; run 100ms": "S4 and S5 were removed but don't know it.",
         f"{FIVE} variant=equal_timeouts\nrun 400ms": "Term 1 had 5 candidates, and none got a majority.",
         f"{FIVE} heartbeat=400ms\nrun 800ms": "timers expire before a heartbeat arrives.",
         f"{FIVE} timers=manual\ntimeout S1; timeout S1": "too few votes arrived in time.",
-        TYPED + "timeout S3; settle; timeout S3": "S3 was refused before: S3's last entry is term 1",
+        TYPED + "timeout S3; settle; timeout S3": "S3 was refused earlier: S3's last entry is from term 1",
         TYPED + "timeout S1; settle": "S2 refuses until S1 finds where their logs agree.",
     }
     for cause, texts in zip(causes.values(), told([broadcast_of(script)[1] for script in causes]), strict=True):

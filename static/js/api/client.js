@@ -22,7 +22,7 @@ const COMMON_ERRORS = {
   not_utf8: [t("This file isn't UTF-8"), t("Save it as UTF-8 (in Excel: CSV UTF-8) and choose it again.")],
   unknown_code: [
     t("No lecture with this code"),
-    t("Codes have three letters or digits, a dash and three more. Ask your instructor for the current one."),
+    t("Codes have three letters or digits, then a dash, then three more. Ask your instructor for the current one."),
   ],
   class_full: [t("This lecture is full"), t("Ask your instructor. A spot opens up when someone leaves the lecture.")],
   class_locked: [t("This lecture is locked"), t("Nobody can join it now. Ask your instructor to unlock it.")],

@@ -84,8 +84,8 @@ function showHead(lines, isShared) {
   const own = open.length ? t("You have {found} of {all:rule|rules}.", counts) : t("You've invented Raft.");
   const heading = isShared ? t("Someone found {found} of {all:rule|rules}. Can you?", counts) : own;
   const says = isShared
-    ? t("In each round, you break a rule that sounds right, repair it, and watch your repair get attacked.")
-    : open.length > 0 && t("An unfinished round still has its starting rule, which only sounds right.");
+    ? t("In each round, you break a rule that sounds right, repair it, and watch the lab attack your repair.")
+    : open.length > 0 && t("An unfinished round still uses its starting rule, which sounds right but isn't.");
   render(html`<h1>${heading}</h1>${says && html`<p class="finish-text">${says}</p>`}`, find("#standing"));
   find("#recap").hidden = Boolean(says);
   const next = isShared ? lines[0] : open[0];

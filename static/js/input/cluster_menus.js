@@ -33,7 +33,7 @@ function voterChecklist(vm, state) {
   return {
     title: skipsJointConsensus(state) ? t("Change several voters at once") : t("Joint consensus"),
     note: skipsJointConsensus(state)
-      ? t("Select the voters. Under the changed rule, they replace the old voters in a single entry.")
+      ? t("Select the voters. With the changed rule, a single entry replaces the old voters with them.")
       : t(
         "Select the voters. Here, new servers count immediately. In the paper (§6), they catch up before voting.",
       ),

@@ -11,7 +11,7 @@ const words = {
   sets: /** @type {[string, string][]} */ ([
     ["set pre_vote=on", t("ask for pre-votes before an election")],
     ["set check_quorum=on", t("a leader without a quorum steps down")],
-    ["set leader_stickiness=on", t("servers with a leader ignore candidates")],
+    ["set leader_stickiness=on", t("servers that have a leader ignore candidates")],
     ["set network=manual", t("messages move by hand")],
     ["set network=auto", t("messages move automatically")],
     ["set timers=manual", t("timers fire by hand")],
@@ -42,7 +42,7 @@ const words = {
     promote: t("let a learner vote"),
     remove: t("remove a server"),
     reconfigure: t("change to any set of voters"),
-    force: t("make a server a cluster of one; unsafe"),
+    force: t("force a one-server cluster; unsafe"),
     transfer: t("transfer leadership"),
     set: t("change a cluster setting"),
   }),
@@ -89,15 +89,15 @@ function everyLine(state) {
     if (up) add(`timeout ${id}`, t("{id}'s election timer fires now", { id }));
     if (state.servers[id].role === "leader") add(`heartbeat ${id}`, t("{id} sends its heartbeats now", { id }));
     add(`isolate ${id}`, t("cut all of {id}'s links", { id }));
-    add(`disk ${id} fsync=200ms`, t("every write on {id} takes that long", { id }));
-    add(`clock ${id} rate=1.5`, t("{id}'s clock runs at that rate", { id }));
+    add(`disk ${id} fsync=200ms`, t("every write on {id} takes this long", { id }));
+    add(`clock ${id} rate=1.5`, t("{id}'s clock runs at this rate", { id }));
   }
   for (const [a, b] of pairs) {
     add(`cut ${a}-${b}`, t("nothing passes between {a} and {b}", { a, b }));
     add(`cut ${a}>${b}`, t("nothing passes from {a} to {b}", { a, b }));
     add(`cut ${b}>${a}`, t("nothing passes from {a} to {b}", { a: b, b: a }));
     add(`heal ${a}-${b}`, t("{a} and {b} can reach each other again", { a, b }));
-    add(`link ${a}-${b} latency=1s`, t("a message between {a} and {b} takes that long", { a, b }));
+    add(`link ${a}-${b} latency=1s`, t("a message between {a} and {b} takes this long", { a, b }));
     add(`link ${a}-${b} loss=30%`, t("messages between {a} and {b} are lost at random", { a, b }));
   }
   for (const id of ids) {
@@ -130,8 +130,8 @@ function everyLine(state) {
   );
   for (const client of clients) {
     add(`client ${client} put x 1`, t("{id} writes x", { id: client }));
-    add(`client ${client} cas x 1 2`, t("{id} writes x if it holds the first value", { id: client }));
-    add(`client ${client} fence x 7:a`, t("{id} writes x unless it has a higher token", { id: client }));
+    add(`client ${client} cas x 1 2`, t("{id} writes x if x has the first value", { id: client }));
+    add(`client ${client} fence x 7:a`, t("{id} writes x unless x has a higher token", { id: client }));
     for (const how of ["index", "lease", "log", "local"]) {
       add(`client ${client} get x read=${how}`, t("{id} reads x", { id: client }));
     }

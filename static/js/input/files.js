@@ -100,7 +100,7 @@ export async function openFile(file, send) {
 async function openPage(file, send) {
   const failed = (/** @type {string} */ says) => send({ type: "toast", says: `${file.name}: ${says}` });
   const work = await readWorkFile(file.size > MAX_PAGE_BYTES ? "" : await textOf(file));
-  if (work.traces.length === 0) return failed(t("This page has no saved work, or the work is damaged."));
+  if (work.traces.length === 0) return failed(t("This page has no saved work, or the saved work is corrupted."));
   send({ type: "open_work", file: work, failed });
 }
 

@@ -35,13 +35,13 @@ export function describeLeftRunning(removed, state) {
   const unaware = removed.filter((id) => disruptsIfRemoved(state, id));
   if (unaware.length > 0) {
     return t(
-      "Nobody tells {ids} about the removal. If left running, such a server times out and keeps deposing the leader.",
+      "Nobody tells {ids} about the removal. If left running, a removed server times out and keeps deposing the leader.",
       {
         ids: list(unaware),
       },
     );
   }
-  return t("Removal doesn't stop {ids}. A server that doesn't learn of its removal keeps asking for votes.", {
+  return t("Removal doesn't shut down {ids}. A server that doesn't know it was removed keeps asking for votes.", {
     ids: list(removed),
   });
 }

@@ -248,7 +248,7 @@ function membershipItems(id, vm, state) {
       says: t("Promote to voter"),
       key: "V",
       script: `promote ${id}`,
-      why: why ?? (lags ? t("{id} lacks some of the committed entries", { id }) : undefined),
+      why: why ?? (lags ? t("{id} is missing some of the committed entries", { id }) : undefined),
     }
     : status === "outside"
     ? { icon: "check", says: t("Add as a voter immediately"), key: "V", script: `add ${id}`, why }
@@ -358,7 +358,7 @@ export function serverMenu(id, vm, state) {
     groups,
     hint: isRemoved(state, id) && server.up
       ? t(
-        "Removing a server doesn't stop it. If it doesn't know it was removed, it keeps asking for votes. Crash it to turn it off.",
+        "Removing a server doesn't shut it down. If it doesn't know it was removed, it keeps asking for votes. Crash it to turn it off.",
       )
       : "",
     tip: isOffered(vm, `isolate ${id}`) ? t("You can also drag the server.") : "",

@@ -88,7 +88,7 @@ export class DesignAttack {
     if (this.#isRunning) return html`<p>${t("Crashing servers, cutting links, delaying messages…")}</p>`;
     const says = this.design.isComplete
       ? t("No property was broken, and the cluster recovered every time.")
-      : t("No break yet, but an unfinished round still has a rule that can be broken.");
+      : t("No break yet, but the rule from an unfinished round can still be broken.");
     return html`<p>${this.#error || says}</p>`;
   }
 

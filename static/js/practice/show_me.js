@@ -24,7 +24,7 @@ const STATES = {
   paused: {
     symbol: "play",
     label: tc("demonstration", "Play"),
-    status: t("Use the timeline to step through the run, and open Why to see the rule behind each step."),
+    status: t("Use the timeline to step through the run, and open the Why tab to see the rule behind each step."),
   },
   ended: {
     symbol: "restart",

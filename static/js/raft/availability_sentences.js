@@ -71,7 +71,7 @@ function describeStuck({ servers }, { informed, obstacle, may_have_leader }) {
       : sizes.size > 1 && quorums.length === 1
       ? t("No server can reach a majority of its own voters.")
       : t("No server can reach a majority ({share}).", majority),
-    logs: t("No server that can reach a majority can win its votes."),
+    logs: t("No server that can reach a majority can get enough votes."),
   }[obstacle ?? "links"];
   return `${reason} ${may_have_leader ? t("No write can commit.") : t("No leader can be elected.")}`;
 }
@@ -84,7 +84,7 @@ function describeStuck({ servers }, { informed, obstacle, may_have_leader }) {
 function describeFacts(state, { informed: id, group, has_quorum, rivals }) {
   const { role, up, quorums, transfer } = state.servers[id];
   if (!up || role !== "leader") {
-    if (state.settings.variant.includes(MANUAL_FAILOVER)) return t("There is no leader until someone names one.");
+    if (state.settings.variant.includes(MANUAL_FAILOVER)) return t("There is no leader until someone appoints one.");
     const running = Object.keys(state.servers).filter((one) => state.servers[one].up);
     return t("There is no leader. Servers up: {share}. Votes needed: {needed}.", {
       share: share(quorums, running),

@@ -39,7 +39,7 @@ export function describe(state) {
   const term = Math.max(...Object.values(state.servers).map((server) => server.term));
   const describeCandidate = (/** @type {string} */ id) =>
     state.settings.variant.includes(MANUAL_FAILOVER)
-      ? t("{id} is named the leader.", { id })
+      ? t("{id} is appointed the leader.", { id })
       : t("{id} is a candidate (votes: {tally}).", { id, tally: describeTally(election(state, id).circles) });
   const candidates = each((id, { up, role }) => up && role === "candidate" && describeCandidate(id));
   const leaders = each((id, server) =>

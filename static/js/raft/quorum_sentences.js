@@ -72,7 +72,7 @@ export function describeNextCommit(state, id) {
     return [
       ...sentences,
       log.entries.at(-1)?.term === term
-        ? t("With the changed rule, no later entry can commit either.")
+        ? t("With the changed rule, later entries can't commit either.")
         : t("The log has no entry from term {term} yet.", { term }),
     ].join(" ");
   }

@@ -58,13 +58,13 @@ function listChoices({ uiState: { lesson, needs, began, title, pace }, playhead 
 
 /** Say which sites may show the figure. */
 function drawSites() {
-  if (staticSite()) return html`<p class="muted">${t("Any site may show it.")}</p>`;
+  if (staticSite()) return html`<p class="muted">${t("Any site can embed it.")}</p>`;
   const sites = document.body.dataset.embedOrigins?.split(" ").filter(Boolean) ?? [];
   if (sites.length > 0) {
-    return html`<p class="muted">${t("These sites may show it: {sites}", { sites: enumeration(sites) })}</p>`;
+    return html`<p class="muted">${t("These sites can embed it: {sites}", { sites: enumeration(sites) })}</p>`;
   }
   const warning = t(
-    "No site may show the figure yet, so browsers will refuse to load it. Ask the server's operator to list yours, for example:",
+    "No site may show the figure yet, so browsers will refuse to load it. Ask the server's operator to add your site, for example:",
   );
   return html`
     <p class="embed-warning" role="note">
@@ -122,7 +122,7 @@ export async function showEmbedDialog(lab, script) {
     const { from, to } = choices[chosen].figure;
     const note = to > from
       ? t("It replays {count:event|events}, and then the reader can continue.", { count: to - from })
-      : t("It starts here, with nothing to replay. To include more, play it before you embed it.");
+      : t("It starts here, with nothing to replay. To include more, play the run before you embed it.");
     return html`
       <header>
         <h2>${t("Embed a live figure")}</h2>
@@ -135,7 +135,7 @@ export async function showEmbedDialog(lab, script) {
         ${choices.map(option)}
         <p class="muted">${note}</p>
       </fieldset>
-      <textarea class="input mono" readonly rows="5" aria-label="${t("The HTML of the figure")}" .value="${snippet()}"
+      <textarea class="input mono" readonly rows="5" aria-label="${t("The figure's HTML")}" .value="${snippet()}"
         @focus="${selectAll}"></textarea>
       <footer>
         ${button(t("Copy the HTML"), copy, { look: "primary", icon: "copy" })}

@@ -187,7 +187,7 @@ function pace(lab, frame) {
     else if (frame.because === null) lab.uiState.paused = { id, branch: last.branch };
   }
   if (frame.because === "limit") {
-    lab.notify({ says: t("This run has reached its step limit. Go back and act in the past to continue from there.") });
+    lab.notify({ says: t("This run has reached its step limit. To continue, rewind and do something different.") });
   }
   if (frame.because === "in_vain") handleActionTimeout(lab);
   // The headline names a violation, unless that would give away the answer to the step's question.

@@ -5,7 +5,7 @@
 import { t } from "../words/translate.js";
 
 export const LINK_ERRORS = {
-  damaged: t("This link is damaged or wasn't copied completely. Ask for it again."),
+  damaged: t("This link is broken or wasn't copied completely. Ask for the link again."),
   newer: t("This link needs a newer version of Orbital Raft."),
 };
 

@@ -153,14 +153,14 @@ export async function showSaveDialog(lesson, page, current) {
       <form @submit="${save}">
         ${heading(t("Save my work"), () => dialog.close())}
         <p>${t(
-          "The file contains everything you've earned in this browser, whichever step is on screen.",
+          "The file contains everything you've earned in this browser, no matter which step is on screen.",
         )}</p>
         <p class="muted" role="status" ?hidden="${!status}">${status}</p>
         ${work && html`<ul aria-label="${t("Scenarios in the file")}">${work.scenarios.map(choice)}</ul>`}
         ${lost > 0 &&
           html`<p role="alert">${
             t(
-              "Your runs of {lost:scenario|scenarios} are no longer stored. Replay them to earn their points in the file.",
+              "Your runs of {lost:scenario|scenarios} are no longer stored. Replay them so that the file includes their points.",
               { lost },
             )
           }</p>`}
@@ -175,7 +175,7 @@ export async function showSaveDialog(lesson, page, current) {
           "Your work is stored only in this browser, and Safari deletes it after a week without a visit.",
         )}</p>
         <p class="muted">${t(
-          "If your instructor gave you an address, work there. Work from elsewhere may not count.",
+          "If your instructor gave you an address, use that site. Work done anywhere else might not count.",
         )}</p>
         <p role="alert" ?hidden="${!problem}">${problem}</p>
         <footer role="none">
@@ -250,7 +250,7 @@ export async function showWorkFile({ name, traces, attempts }, failed) {
       html`
         ${heading(name ? `${name}: ${work.title}` : work.title, () => dialog.close())}
         <ul>${work.scenarios.map(row)}</ul>
-        <p class="muted">${t("If you continue, all of this file becomes part of your work in this browser.")}</p>
+        <p class="muted">${t("If you continue, everything in this file is added to your work in this browser.")}</p>
         <p role="alert" ?hidden="${!problem}">${problem}</p>
       `;
     const dialog = showDialog("saved-work", content());

@@ -53,13 +53,13 @@ function readOnlyReason({ reason, engine, kept_engine, position }) {
     case "journal":
       return t("The server can't save. Nothing is lost. Continue once it can.");
     case "other_engine":
-      return t("Recorded with engine {kept_engine}; {engine} differs from event {position} on.", {
+      return t("Recorded with engine {kept_engine}; {engine} differs from event {position} onward.", {
         kept_engine,
         engine,
         position,
       });
     default:
-      return t("The replay differs from event {position} on.", { position });
+      return t("The replay differs from event {position} onward.", { position });
   }
 }
 

@@ -21,7 +21,7 @@ const STAGE_KEYS = {
   title: t("Keys on the stage"),
   keys: [
     ["1 … 9", t("select a server")],
-    ["← →", t("on a server: go to the next one on the ring")],
+    ["← →", t("on a server: go to the next server in the ring")],
     ["↓ ↑", t("on a server: its links, then its messages, and back")],
     ["Enter", t("actions for the selection"), "acts"],
     ["Esc V", t("close, clear the selection")],
@@ -53,7 +53,7 @@ const KEYS = /** @type {KeyGroup[]} */ ([
       ["I", t("cut it off, or reconnect it"), "acts"],
       ["S T", t("take a snapshot, transfer leadership to it"), "acts"],
       ["V ⇧V", t("promote it, remove it"), "acts"],
-      ["⇧J", t("force it to be a cluster of one"), "acts"],
+      ["⇧J", t("force it to become a one-server cluster"), "acts"],
       ["K D", t("change its clock, slow its disk"), "acts"],
     ],
   },
@@ -73,7 +73,7 @@ const KEYS = /** @type {KeyGroup[]} */ ([
     keys: [
       ["Alt+1 … 4", t("State, Why, Safety, Metrics")],
       ["Y", t("Why, for the selection")],
-      ["Q", t("do what the lesson says next"), "acts"],
+      ["Q", t("take the lesson's next action"), "acts"],
       ["N", t("new client request"), "acts"],
       ["Z", t("ring or space-time")],
       ["M", t("compare with the previous branch")],
@@ -84,7 +84,7 @@ const KEYS = /** @type {KeyGroup[]} */ ([
       ["Ctrl+Z", t("undo the last action"), "acts"],
       ["Ctrl+K", t("type a line of script"), "acts"],
       ["⇧P", t("projector mode; Esc leaves it")],
-      [".", t("hold in projector mode: a ring around the pointer")],
+      [".", t("hold in projector mode to highlight the pointer")],
       ["?", t("this list")],
     ],
   },
@@ -151,7 +151,7 @@ function setting(says, note, isOn, set, isFixed = false) {
 const settings = (send) => [
   setting(
     t("Keys work everywhere"),
-    t("When off, only Tab, Enter, Esc, Ctrl+K and the focused item's keys work"),
+    t("When off, only Tab, Enter, Esc, Ctrl+K and the keys for the focused item work"),
     shortcutsEnabled(),
     (on) => send({ type: "keys", on }),
   ),
@@ -180,7 +180,7 @@ export function createHelp(root, send, acts) {
     /** @type {HTMLDialogElement} */ (mount(html`<dialog class="help" aria-labelledby="help-title"></dialog>`));
   dialog.addEventListener("click", ({ target }) => target === dialog && dialog.close());
   const tip = acts
-    ? t("Every action is a line of Raft script, shown in its menu. Ctrl+Z undoes it.")
+    ? t("Every action's menu item shows its line of Raft script. Ctrl+Z undoes an action.")
     : t("Click to select an item. Double-click to play to its next event.");
   const content = () =>
     html`

@@ -28,7 +28,7 @@ export const MEANINGS = {
     blocked: t("enough copies, but the entry is from an older term, so it has to wait"),
     disk: t("the disk: what a crash would keep"),
     memory: t("only in memory: a crash would lose this"),
-    clock: t("the server's clock, and the time left on its lease or promise according to that clock"),
+    clock: t("the server's clock, and how much of its lease or promise is left by that clock"),
   },
   network: {
     wire: t("the client's latest request, or its answer"),
@@ -40,12 +40,12 @@ export const MEANINGS = {
   messages: {
     request: t("a request, in the color of its term"),
     reply: t("a reply, in the color of its term"),
-    unsent: t("a reply that is sent once the disk has finished"),
-    dot: t("a message with no room for its label, or a reply to a heartbeat"),
+    unsent: t("a reply that is sent once the disk write finishes"),
+    dot: t("a message whose label doesn't fit, or a reply to a heartbeat"),
   },
   logs: {
     band: t(
-      "the band: committed, even if a server doesn't know it yet or has forgotten. An entry from the leader's term is committed once a majority has stored it, and so is everything before it. The band grows when the leader finds out.",
+      "the band: committed entries, even if a server doesn't know that yet or has forgotten. An entry from the leader's term is committed once a majority has stored it, and so is everything before it. The band grows when the leader finds out.",
     ),
     writing: t("dashed: not on disk yet"),
     stored: t("white: on disk, but not committed"),
@@ -57,14 +57,14 @@ export const MEANINGS = {
     repeat: t("repeat: a client resent its request, which isn't applied again"),
     snapshot: t("snapshot: it replaces the entries up to an index"),
     noop: t("no-op: an empty entry. A new leader may begin with one."),
-    term: t("the number in a box: the term the entry was written in"),
+    term: t("the number in a box: the term when the entry was created"),
     frontier: t("the black bar, or commit index: this server knows that the entries up to here are committed"),
     earlier: t("older entries are out of view. Scroll to see them."),
     used: t("the configuration that this server uses: the latest one in its log"),
     counted: t("a voter whose vote or copy the leader or candidate has counted"),
     waiting: t("a voter that hasn't been counted yet. A server without a box isn't a voter in that column."),
     refused: t("a voter that refused to grant its vote"),
-    voter: t("a voter in a configuration where nobody is counting votes or copies"),
+    voter: t("a voter in a configuration where no votes or copies are being counted"),
     learner: t("a learner: it gets the log, but its vote and copies don't count"),
   },
 };

@@ -139,7 +139,7 @@ const describeReplay = ({ participant, steps, interventions, answers }) =>
 function drawStatus(vm) {
   const { own, newest } = vm.edition;
   const why = t(
-    "This run was saved by an earlier version and keeps that version's rules; new runs use edition {newest}.",
+    "This run was saved by an earlier version and keeps that version's rules. New runs use edition {newest}.",
     { newest },
   );
   // New runs of lessons and problems also have an earlier edition, which needs no notice.

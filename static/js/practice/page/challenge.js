@@ -78,7 +78,7 @@ await loadAttempt(container, {
       ? t("You've seen a hint, so this problem doesn't count. The next one will.")
       : isIgnored
       ? t(
-        "This problem doesn't count because you opened it from a link or saw a hint or its answer. The next one will count.",
+        "This problem doesn't count because you opened it from a link, used a hint, or saw its answer. The next one will count.",
       )
       : "";
   },

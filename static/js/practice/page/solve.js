@@ -90,7 +90,7 @@ await loadAttempt(container, {
       ? t("You've seen a hint, so this problem doesn't count. The next one will.")
       : isIgnored
       ? t(
-        "This problem doesn't count toward mastery because you opened it from a link or saw a hint or its answer.",
+        "This problem doesn't count toward mastery because you opened it from a link, used a hint, or saw its answer.",
       )
       : "";
     byId("share").hidden = false;

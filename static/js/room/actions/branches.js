@@ -56,7 +56,7 @@ export function compare(lab, branch) {
   const ends = branch === null || (branch === "previous" && uiState.compared.includes(playhead.branch));
   const other = ends ? null : branch === "previous" ? before : branch;
   if (!ends && !other) {
-    return lab.notify({ says: t("There is only one branch. Go back and act in the past to make another.") });
+    return lab.notify({ says: t("There is only one branch. To create another, rewind and do something different.") });
   }
   uiState.compared = other ? [playhead.branch, other] : [];
   if (!other) {

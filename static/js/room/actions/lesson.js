@@ -161,7 +161,7 @@ function showAgain(lab, id) {
   }
   if (playhead.showing === id) return true;
   if (!store.isShared(playhead.branch, done.branch, done.from + 1)) {
-    lab.notify({ says: t("You did this before you went back in time. To do it again, start this step again.") });
+    lab.notify({ says: t("You already did this before you went back in time. To repeat it, restart this step.") });
     return true;
   }
   const ran = playhead.live && uiState.pace.playing;

@@ -71,7 +71,7 @@ export function download(lab, format) {
   document.body.append(link);
   link.click();
   link.remove();
-  if (format === "offline") lab.notify({ says: t("Preparing the page. The download starts when it is ready.") });
+  if (format === "offline") lab.notify({ says: t("Preparing the page. The download starts when it's ready.") });
   if (format === "script" && lab.source.pageActions) {
     const action = { says: t("Copy it too"), does: () => void lab.source.pageActions?.copyScript(lab) };
     lab.notify({ says: t("The script is being downloaded."), action });

@@ -236,10 +236,10 @@ function stepper({ lines }, cursor, { moveTo }) {
  * @param {State} state
  */
 function remark({ view, isWaiting, isEdited }) {
-  if (isWaiting) return t("The debugger is waiting for the tests to finish. Press Stop to use it now.");
+  if (isWaiting) return t("The debugger is waiting for the tests to finish. Press Stop to debug now.");
   if (!view) return "";
   const { server, trace } = view;
-  if (!server) return t("No code ran in this step. Step forward in the timeline, or choose a server.");
+  if (!server) return t("No code ran in this step. Move forward in the timeline, or choose a server.");
   if (!trace) return t("{server} isn't running.", { server });
   if (view.differs) {
     return t(
@@ -250,7 +250,7 @@ function remark({ view, isWaiting, isEdited }) {
   if (!view.isActing) {
     return t("{server} did nothing in this step. This is the last input that it handled.", { server });
   }
-  return isEdited ? t("This run used your code as it was before the edit.") : "";
+  return isEdited ? t("This run used your code from before the edit.") : "";
 }
 
 /**

@@ -180,7 +180,7 @@ function play(from) {
     "playing",
     from
       ? t(
-        "The failed schedule with your current code, paused just before it went wrong. Step forward or play.",
+        "This is the failed schedule, run with your current code and paused just before it went wrong. Step forward or play.",
       )
       : t("Your code runs these servers. Click one to crash it, or drag it away."),
   );

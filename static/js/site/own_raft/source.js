@@ -66,7 +66,7 @@ function save() {
 /** @param {string} text */
 function replaceCode(text) {
   if (editor.value !== starter && editor.value !== text) {
-    if (!confirm(t("Replace your code? It stays in the “Earlier code” list."))) return;
+    if (!confirm(t("Replace your code? The current version stays in the “Earlier code” list."))) return;
     const unsaved = t("This browser can't keep your code, so a reload would lose it. Replace it anyway?");
     if (!earlier.keep(editor.value) && !confirm(unsaved)) return;
   }

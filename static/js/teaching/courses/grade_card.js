@@ -84,7 +84,7 @@ export function describeLateWork({ due, closes, late_per_day }) {
 export function explainNoPoints({ kind, state, possible, weights }) {
   if (kind !== "lecture" || state === "scheduled" || possible > 0) return "";
   return weights.questions === 0 ? t("This lecture has no points because its questions have a weight of 0.") : t(
-    "This lecture has no points so far. Points come from graded problems and from lesson questions that the class voted on and the run settled. Votes on a rule or design don't earn points, and neither do the presenter's own questions.",
+    "This lecture has no points so far. Points come from graded problems and from lesson questions, once the class has voted and the run has shown the answer. Votes on a rule or design don't earn points, and neither do the presenter's own questions.",
   );
 }
 

@@ -18,7 +18,7 @@ const COURSE_ERRORS = {
   unknown_course: [t("There is no such course"), t("Check the link. The course may have been deleted.")],
   not_listed: [t("This isn't on the roster"), t("Check it for typos.")],
   identity_taken: [
-    t("Someone is already working under this name"),
+    t("Someone is already using this name"),
     t("If that's you, open your personal link or ask your instructor for a new one."),
   ],
   too_many_tries: [t("Too many attempts"), t("Wait a minute and try again, or open your personal link.")],

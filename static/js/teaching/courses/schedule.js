@@ -181,7 +181,7 @@ function summarize(rows) {
     points: t("{n:point|points}", { n: Math.round(points * 100) / 100 }),
   });
   const work = t(
-    "Besides the lectures, expect {time} of work per student. No real students were timed.",
+    "Besides the lectures, expect {time} of work per student. This estimate isn't based on real students.",
     { time: describeHours(hours) },
   );
   return hours > 0 ? `${size} ${work}` : size;
@@ -252,7 +252,7 @@ export function createSchedule(plans, courses, copied, zone, onLoad) {
   }
   reload();
   function table() {
-    const hint = t("Each row has a lecture's date or a due date, and the points. All times are in {zone}.", {
+    const hint = t("Each row shows a lecture date or due date, and the points. All times are in {zone}.", {
       zone: zoneName(zone()),
     });
     return html`

@@ -25,7 +25,7 @@ import {
 const REMOVE_STEP_DIALOG = {
   title: t("Remove this step?"),
   text: t(
-    "Its text, goals, question and figure will be deleted. Its buttons move to a neighboring step, unless it's the last step and follows a figure.",
+    "Its text, goals, question and figure will be deleted. Its buttons move to a neighboring step, unless this is the last step and it follows a figure.",
   ),
   submit: t("Remove"),
 };

@@ -59,7 +59,7 @@ export function addNoteAt(editing, draft, vm) {
   const moment = findMoment(shown, actions.map(({ time_us }) => time_us), vm.time_us);
   if (!moment || vm.unexpected?.length) {
     return say(
-      t("A note must be at a moment the step's buttons lead to. Start over and press only them."),
+      t("A note has to be at a moment that the step's buttons can reach. Start over and press only those buttons."),
     );
   }
   const [{ number }, count] = [moment, draft.steps.length];

@@ -22,7 +22,7 @@ import { MAX_BUTTONS, MAX_STEPS, newStep } from "./steps.js";
 const REPLACE_DIALOG = {
   title: t("Replace the buttons?"),
   text: t(
-    "This run doesn't continue the earlier one. Your texts, goals, questions and figures are kept. Check that they are still true.",
+    "This run isn't a continuation of the earlier one. Your texts, goals, questions and figures are kept. Check that they are still accurate.",
   ),
   submit: t("Replace"),
 };

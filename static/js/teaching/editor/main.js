@@ -189,7 +189,7 @@ class Editor {
       focusFirstProblem(this.#form);
       throw error;
     }
-    say(t("Published. Existing assignments keep the version they were assigned with."));
+    say(t("Published. Existing assignments keep their original version."));
   }
 }
 

@@ -96,7 +96,7 @@ export function problemChoices({ has_attempts, problem_percent }, choices, onCho
     type: "number",
     max: 100,
     hint: t(
-      "The scenarios make up the rest. Homework uses 80 because a scenario's goals can be met by pressing its buttons.",
+      "The scenarios make up the rest. Homework uses 80% because students can meet a scenario's goals just by pressing its buttons.",
     ),
     onChange: change,
   }));
@@ -104,7 +104,7 @@ export function problemChoices({ has_attempts, problem_percent }, choices, onCho
 
 const explainUnsigned = () =>
   muted(t(
-    "Files from the static site or from a student's own computer don't have this server's signature. Neither do edited files, and the server can't tell them apart. The replay still proves what the cluster did, but not the name, the answers or the times.",
+    "Files from the static site or from a student's own computer don't have this server's signature. Edited files don't have it either, and the server can't tell which is which. The replay still proves what the cluster did, but it can't verify the name, the answers or the times.",
   ));
 
 /**

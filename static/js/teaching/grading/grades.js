@@ -122,7 +122,7 @@ function cell(graded, student, scenario) {
 /** @param {Graded} graded */
 function table(graded) {
   const { scenarios, students, possible, problems } = graded.grades;
-  if (students.length === 0) return html`<p class="card course-empty">${t("No trace could be graded.")}</p>`;
+  if (students.length === 0) return html`<p class="card course-empty">${t("None of the traces could be graded.")}</p>`;
   const isBusy = graded.isUpdating && "true";
   const columns = scenarios.filter(({ counts }) => counts);
   /** @param {string} title @param {number} points */

@@ -7,7 +7,7 @@ export const HOMEWORK_ERRORS = {
   unknown_code: [t("This link doesn't match any homework"), t("Ask your instructor for the current one.")],
   not_listed: [t("This isn't on the roster"), t("Check it for typos.")],
   identity_taken: [
-    t("Someone is already working under this name"),
+    t("Someone is already using this name"),
     t("If that's you, open your personal link or ask your instructor for a new one."),
   ],
   homework_closed: [t("This homework is closed"), t("Ask your instructor.")],

@@ -23,10 +23,10 @@ import { openMenu } from "../shared/member_menu.js";
 /** @type {Record<string, string>} */
 const MISSING_COLUMN_ADVICE = {
   id: t(
-    "This homework asks for student IDs, but their rows don't have one. Paste a list with an id column under Gradebook, Students.",
+    "This homework asks for student IDs, but these students don't have one on the roster. Paste a list with an id column under Gradebook, Students.",
   ),
   email: t(
-    "This homework asks for email addresses, but their rows don't have one. Paste a list with an email column under Gradebook, Students.",
+    "This homework asks for email addresses, but these students don't have one on the roster. Paste a list with an email column under Gradebook, Students.",
   ),
 };
 
@@ -77,7 +77,7 @@ function actionsFor({ id: member, name }) {
     const { token } = await ask("POST", `/members/${member}/link`, {});
     const link = `${location.origin}${at("/homework")}#back=${id}.${token}`;
     const text = t("It opens this student's work. Don't give it to anyone else.");
-    showExplainedLink("/qr", t("{name} continues with this link", { name }), text, link, say);
+    showExplainedLink("/qr", t("{name} can continue with this link", { name }), text, link, say);
   }
   const forget = () => tried(() => ask("POST", `/members/${member}/forget`, {}).then(look));
   const open = (/** @type {{currentTarget: HTMLElement}} */ event) =>
@@ -300,7 +300,7 @@ function drawActions(known) {
   const autograder = offersAutograder(known) && download(
     t("Autograder for Gradescope"),
     "autograder",
-    t("Contains the server's signing key: keep it from students"),
+    t("Contains the server's signing key: don't share it with students"),
     "wide",
   );
   return html`
@@ -332,7 +332,7 @@ function draw(known) {
   linkToCourse(known.course, true);
   const handed = students.filter(({ handed_in }) => handed_in !== null).length;
   const started = students.filter(hasStarted).length;
-  const sameRun = t("At least two actions were timed by hand to the same microsecond. The points aren't affected.");
+  const sameRun = t("At least two manually timed actions match to the microsecond. The points aren't affected.");
   const facts = [
     due === null ? t("No due date") : t("Due {date}", { date: shownDate(due) }),
     describeProgress(handed, started, missing.length + students.length - started),

@@ -186,7 +186,7 @@ function otherWays({ homework, open }) {
     id: "file",
     accept: ".jsonl,.json,.html,.txt",
     disabled: !open,
-    hint: t("A file that ends in .trace.jsonl, or a page that the lab saved. It counts as not signed."),
+    hint: t("A file that ends in .trace.jsonl, or a page that the lab saved. It counts as unsigned."),
     onInput: () => withErrorIn(byId("file-error"), upload).then(() => input("file").value = ""),
   });
   return html`
@@ -229,7 +229,7 @@ function account({ homework, linkNote, deletionNote }, update) {
       <p class="field-h" role="status">${linkNote}</p>
       ${confirmButton(t("Delete my work"), t("Click again to delete everything"), tryToForget)}
       <p class="field-h" role="status">${deletionNote ??
-        t("Once you start, your instructor must approve.")}</p>
+        t("Once you've started, this needs your instructor's approval.")}</p>
     </details>
   `;
 }

@@ -39,7 +39,7 @@ function consequences({ head, splits }) {
     t("All answers and goals so far are saved and count in the gradebook and the traces. The table shows the new scenario."),
     isUndecided && t("One question has no outcome. Its answers are saved but don't earn points."),
     head.control_name && t("{name} loses control.", { name: head.control_name }),
-    t("The class's run stops here and stays in the traces. If you come back, the scenario starts again."),
+    t("The class's run stops here and is saved in the traces. If you come back, the scenario starts over."),
   ].filter((says) => typeof says === "string");
 }
 

@@ -295,7 +295,7 @@ export function rosterTable(table, effects) {
       ${rows.length > limit && button(t("Show more rows"), showMore, { look: "sm" })}
     </div>
     <p class="field-h">${t(
-      "Checked rows are students. To join columns into one name, give them the same use.",
+      "Checked rows are students. To combine columns into one name, choose the same use for each.",
     )}</p>
   `;
 }

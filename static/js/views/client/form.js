@@ -9,7 +9,7 @@ import { t } from "../../words/translate.js";
 
 const KINDS = [
   ["write", t("Write")],
-  ["cas", t("CAS"), t("Compare and set: write the new value only if the old one is as expected")],
+  ["cas", t("CAS"), t("Compare and set: write the new value only if the old one matches")],
   ["read", t("Read")],
 ];
 const WRITES = [["put", t("set to")], ["append", t("append")], ["delete", t("delete")]];

@@ -27,7 +27,7 @@ function explain(index) {
   if (!isAccepted(index)) {
     return [
       t("The message refers to entry {previous} from term {term}, but S3's entry there is from term {own}.", values),
-      t("S3 refuses. Its copy of entry {index} would have had a different history.", values),
+      t("S3 refuses. Otherwise, its copy of entry {index} would have a different history.", values),
     ];
   }
   return [

@@ -54,7 +54,7 @@ const drawColumns = (count) =>
 
 /** @param {HTMLElement} root */
 export function createFigure8(root) {
-  showStages(root, t("A booking on a majority, and still not safe"), [
+  showStages(root, t("A booking on a majority that still isn't safe"), [
     { picture: drawColumns(1), says: t("(a) S1 leads term 2. It appends the booking, which reaches only S2.") },
     {
       picture: drawColumns(2),

@@ -32,7 +32,7 @@ export function createFlpStart(root) {
   function describe(server) {
     if (server === null) {
       return t(
-        "Suppose they can. The decision must be one of the proposals, so the first and last rows are settled. Find two neighboring rows with different outcomes, and crash the one server where they differ.",
+        "Suppose they can. The decision must be one of the proposals, so the first and last rows are settled. Find two neighboring rows with different outcomes, and crash the one server whose proposal differs.",
       );
     }
     const values = { id: SERVERS[server], value: outcomes[server] };

@@ -96,13 +96,13 @@ export function createFlpSwap(root) {
     {
       picture: drawRun(4, ["a", null, null, "b"]),
       says: t(
-        "The state is open, so some run decides B. Follow that run until it's about to deliver m or, failing that, until it has decided. We assumed that m fixes the outcome, and B is still possible after m, so here m fixes it as B.",
+        "The state is open, so some run decides B. Follow that run until it's about to deliver m, or until it decides if it never delivers m. We assumed that m always fixes the outcome, and this run decides B, so here m fixes it as B.",
       ),
     },
     {
       picture: drawRun(4, ["a", "a", "b", "b"]),
       says: t(
-        "Try delivering m after each step of that run. The outcome is A at first and B at the end, so it flips at a single step s, taken from some state C.",
+        "Try delivering m after each step of that run. The outcome is A at first and B at the end, so some single step flips it. Call that step s, and the state before it C.",
       ),
     },
     {
@@ -152,7 +152,7 @@ export function createFlpPause(root) {
       says: t(
         "If they decide A, have P handle s and then m, which fixes the outcome as B. Both cases are contradictions, so m can't always fix the outcome.",
       ),
-      verdict: t("If the right steps come first, delivering m leaves the state open."),
+      verdict: t("If certain other steps come first, delivering m leaves the state open."),
     },
   ]);
 }

@@ -37,7 +37,7 @@ export function createRegister(root) {
     {
       picture: drawRegister([0, 0, 0, 0, 0], asks("c1"), asks("c2")),
       says: t(
-        "To write, each client first asks a majority for their versions. Both see version 0, so both choose 1.",
+        "To write, each client first asks a majority for their version numbers. Both see version 0, so both choose 1.",
       ),
     },
     {
@@ -47,7 +47,7 @@ export function createRegister(root) {
     {
       picture: drawRegister([1, 1, 2, 2, 2], writes("c1"), writes("c2")),
       says: t(
-        "c2 stores its name with version 1 too, and its name wins the tie at S3. Neither client has seen any sign of the other.",
+        "c2 stores its name with version 1 too, and wins the tiebreak at S3. Neither client has seen any sign of the other.",
       ),
       verdict: t("Every read and write was correct, yet both clients think the pass is theirs."),
       tone: "bad",

@@ -66,7 +66,7 @@ export function createSharedVoter(root) {
     {
       picture: upTo(4),
       says: t(
-        "A server deletes an entry only to match a leader, and every leader the voter could have followed in between has the booking.",
+        "A server deletes an entry only to match a leader's log. Every leader the voter could have followed in between has the booking.",
       ),
       verdict: t("So the voter still has the booking when it votes for the winner."),
     },

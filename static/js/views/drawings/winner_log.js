@@ -30,7 +30,7 @@ const whyLeaderHadIt = (term) =>
       "We assumed that the winner is the first leader after term 4 without the booking, so the leader of term {term} had it.",
       { term },
     )
-    : t("The leader of term {term} had the booking, since it copied it to a majority.", { term });
+    : t("The leader of term {term} had the booking, since it copied that entry to a majority.", { term });
 
 /**
  * Return the step of the proof that applies to an ending, and its conclusion.
@@ -46,13 +46,13 @@ function explain({ last_term: term, outcome }, booked) {
   if (outcome === "refused") {
     const reason = term === booked
       ? t("It ends in the same term as the voter's log, but it's shorter.")
-      : t("Its last term, {term}, is lower than the voter's, {booked}, so its length doesn't matter.", values);
+      : t("Its last term ({term}) is lower than the voter's ({booked}), so its length doesn't matter.", values);
     return [[reason], t("The voter says no, so this isn't the winner.")];
   }
   if (outcome === "lost") {
     return [
       [t(
-        "Its last term, {term}, is higher than the voter's, {booked}, but lower than 4. The leader of term {term} was elected before the booking had a majority, so it might not have had the booking.",
+        "Its last term ({term}) is higher than the voter's ({booked}) but lower than 4. The leader of term {term} was elected before the booking reached a majority, so that leader might not have had the booking.",
         values,
       )],
       t("The voter says yes, so this server can win and overwrite the booking. This is Figure 8."),
@@ -61,14 +61,14 @@ function explain({ last_term: term, outcome }, booked) {
   const reasons = term === booked
     ? [
       t(
-        "Same last term, and at least as long. Term {term} had one leader, which only appended, so both logs are prefixes of its log. The longer one contains the other.",
+        "Same last term, and at least as long. Term {term} had only one leader, and leaders only append, so both logs are prefixes of that leader's log. The longer one contains the other.",
         values,
       ),
     ]
     : [
       t("Higher last term."),
       whyLeaderHadIt(term),
-      t("It appended this last entry after the booking, and by Log Matching, every copy of an entry has the same entries before it."),
+      t("It appended this last entry after the booking. By Log Matching, every copy of an entry has the same entries before it."),
     ];
   return [
     reasons,
@@ -186,7 +186,7 @@ export function createWinnerLog(root) {
   function drawExplanation(ending) {
     if (!ending) {
       return t(
-        "The voter has the booking. It votes only for a log with the same last term and at least as many entries, or with a higher last term. The winner's last term is below 6, the term it's about to win.",
+        "The voter has the booking. It votes only for a candidate whose log ends in a higher term, or ends in the same term and is at least as long. The winner's last term is below 6, the term it's about to win.",
       );
     }
     const [reasons, verdict] = explain(ending, booked);

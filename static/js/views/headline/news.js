@@ -115,7 +115,7 @@ function describe({ step, drag, followsFailure }, event, run) {
       break;
     case "ElectionStarted":
       if (isAppointed) return null;
-      if (!hasTerms) return t("{id} tries to become the leader.", { id });
+      if (!hasTerms) return t("{id} is trying to become the leader.", { id });
       if (followsFailure && !run.awaitsAnswer) {
         return `${t("Nobody has won term {old}.", { old: event.term - 1 })} ${sentenceOf(event)}`;
       }

@@ -35,7 +35,7 @@ function describeMove({ sweep, move, isPredicting }) {
   const shortest = move.with_raft ? t("{run} It follows Raft's rules.", { run }) : run;
   if (!band?.border) return [shortest];
   const values = { run: shortest, from: seconds(band.start_us), to: seconds(band.end_us), event: band.border };
-  return [t("{run} Its band runs from {from} s to {to} s and starts with this event: {event}", values), shortest];
+  return [t("{run} Its band spans from {from} s to {to} s and starts with this event: {event}", values), shortest];
 }
 
 /**

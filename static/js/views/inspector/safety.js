@@ -23,7 +23,7 @@ const NUMBER_WORDS = { 5: t("five"), 6: t("six") };
 const CLOSE_CALLS = {
   vote: (/** @type {import("./closest_model.js").Call} */ { server, had, needed, index }) =>
     t(
-      "{server} got {had} of the {needed} votes it needed, with a log missing committed entry {index}. The election restriction stopped it at",
+      "{server} got {had} of the {needed} votes it needed, but its log was missing committed entry {index}. The election restriction stopped it at",
       { server, had, needed, index: count(index) },
     ),
   entry: (/** @type {import("./closest_model.js").Call} */ { server, had, needed, index, term }) =>

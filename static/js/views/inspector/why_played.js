@@ -47,7 +47,7 @@ function whyNotCompared(step) {
   const resigns = step?.events.some((event) => event.kind === "RoleChanged" && event.old === "leader");
   return resigns && has("SteppedDown") && !has("TermChanged")
     ? t(
-      "In Figure 2, a leader steps down only when it sees a newer term. This one didn't see one. Many programs also step down when no majority answers (CheckQuorum, dissertation §6.2).",
+      "In Figure 2, a leader steps down only when it sees a newer term. This leader didn't see a newer term. Many programs also step down when no majority answers (CheckQuorum, dissertation §6.2).",
     )
     : t("The lab doesn't compare this event with the paper.");
 }
@@ -78,8 +78,8 @@ function compared(rows, program) {
   const verdict = {
     differs: program ? t("{program} and the paper differ", { program }) : t("Your program and the paper differ"),
     agrees: program
-      ? t("{program} and the paper agree on the values compared", { program })
-      : t("Your program and the paper agree on the values compared"),
+      ? t("{program} and the paper agree on all compared values", { program })
+      : t("Your program and the paper agree on all compared values"),
   }[way];
   return html`
     <h3>${verdict}</h3>

@@ -38,7 +38,7 @@ function aboutQuestion(question, lines) {
     ? t("You also did {actions}, so this run doesn't answer the question.", { actions: listOf(lines) })
     : t("This isn't the run the question asks about.");
   const isKept = question.state === "locked" && question.chosen !== null && !isPerBranch(question);
-  return isKept ? `${cause} ${t("Your answer is kept for the next run.")}` : cause;
+  return isKept ? `${cause} ${t("Your answer is saved for the next run.")}` : cause;
 }
 
 /**

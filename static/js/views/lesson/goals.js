@@ -132,7 +132,7 @@ function unreachableNote({ late, missed_at_position: missed, missed_at_us }, ste
 const describeLost = (met_us) =>
   met_us === null
     ? t("no longer holds")
-    : t("was met at {seconds} s, no longer holds", { seconds: seconds(met_us, 1) });
+    : t("was met at {seconds} s but no longer holds", { seconds: seconds(met_us, 1) });
 
 /**
  * @param {Goal} goal

@@ -73,7 +73,7 @@ function moveButton(move, vm, send) {
     const at = { x: left + width / 2, y: top + height / 2, radius: height / 2 };
     send({ type: "menu", target: { kind: "move", id: move }, at });
   };
-  const when = ON_MESSAGES.includes(move) && isDisabled && t("Possible while a message is in flight");
+  const when = ON_MESSAGES.includes(move) && isDisabled && t("Available while a message is in flight");
   const label = move === "timeout" && isLedByHand(vm.state) ? t("Name a leader") : MOVE_LABELS[move];
   // A disabled button would lose the focus during every turn.
   return button(html`<span>${only?.says ?? label}</span>`, isDisabled ? null : click, {

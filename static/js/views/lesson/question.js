@@ -24,7 +24,7 @@ import { areMet } from "./scenario.js";
 
 const VERDICTS = { right: t("That's what happened."), wrong: t("That's not what happened.") };
 
-const PRACTICE = t("Practice only: you've been past this question before, so it doesn't earn points.");
+const PRACTICE = t("Practice only: you've already gone past this question, so it doesn't earn points.");
 
 const CLOSED_HEADINGS = {
   locked: t("Your answer is locked"),

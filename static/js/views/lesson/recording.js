@@ -38,7 +38,7 @@ function describeNodes({ nodes, servers }) {
 /** @param {Recorded["difference"]} difference */
 const describeVerification = (difference) =>
   difference
-    ? t("No. It differs from its replay at event {position}. You see the replay up to that point.", {
+    ? t("No. It differs from its replay at event {position}. The replay is shown up to that point.", {
       position: count(difference.position),
     })
     : t("Yes. It was replayed, and every event matches.");
@@ -93,7 +93,7 @@ function introductionOf({ recorded }) {
     );
   }
   if (imported.command) {
-    return t("{program} ran as real server processes, and this is their record.", { program: imported.command });
+    return t("{program} ran as real server processes, and this is a recording of them.", { program: imported.command });
   }
   if (!imported.program) {
     return imported.failed
@@ -101,11 +101,11 @@ function introductionOf({ recorded }) {
         says: imported.failed,
       })
       : t(
-        "This is another implementation's output, line by line. Nothing was run; the log is checked exactly as written. Why shows the line behind each event.",
+        "This is another implementation's output, line by line. Nothing was run; the log is checked exactly as written. The Why tab shows the line behind each event.",
       );
   }
   return t(
-    "{program} ran these servers, and this is what it did. Press Play on this page and click any event: Why compares what {program} decided with Figure 2.",
+    "{program} ran these servers, and this is what it did. Press Play on this page and click any event: the Why tab compares what {program} decided with Figure 2.",
     { program: imported.program },
   ) + (imported.findings
     ? ` ${t("The checks follow the paper. Red marks show where this program differs, which may be intentional.")}`

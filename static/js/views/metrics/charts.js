@@ -28,7 +28,7 @@ export const CHARTS = [
     name: STATES,
     title: t("Leader stability"),
     source: "etcd_server_is_leader, _has_leader",
-    meaning: t("Whether each server is a leader, is a follower, has no known leader, or isn't responding."),
+    meaning: t("Each server's status: leader, follower, no known leader, or not responding."),
   },
   {
     name: "latency",
@@ -94,7 +94,7 @@ export const CHARTS = [
     name: "network",
     title: t("Network round trip"),
     source: "etcd_network_peer_round_trip_time_seconds",
-    meaning: t("The mean time for a message to reach the server, plus the mean time for one it sends."),
+    meaning: t("The mean time for a message to reach the server, plus the mean time for its own messages to arrive."),
     unit: "ms",
     least: 50,
     isSparse: true,

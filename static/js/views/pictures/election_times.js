@@ -137,7 +137,7 @@ export function createElectionTimes(root) {
   }
 
   function draw() {
-    const caption = t("Share of trials with a new leader, by milliseconds since the crash. Gray: your previous range.");
+    const caption = t("Share of trials with a new leader, over time since the crash (ms). Gray: your previous range.");
     const content = html`
       <div class="times">
         <b>${t("Election timeout: {range} ms", { range: range() })}</b>

@@ -125,7 +125,7 @@ function lampsFigure(vm, state, lamps, send) {
       ${!origin && html`<p>${t("Delivered: {n}", { n: countDelivered(vm) })}</p>`}
     </header>
     <p class="lamps-rules">${t(
-      "A leader needs two votes. No server votes for a log that's behind its own.",
+      "A leader needs two votes. A server refuses a candidate whose log is behind its own.",
     )}</p>
     <ul>${ids.map(lamp)}</ul>
     ${vm.projector && mayAct && !origin && vm.gestures?.includes("deliver") && projectedMoves(vm, send)}
@@ -149,7 +149,7 @@ export const createLamps = (root, send) => ({
     const lamps = vm.state && lampsIn(vm.state);
     const content = vm.state && lamps
       ? lampsFigure(vm, vm.state, lamps, send)
-      : html`<p>${t("The lamps need three servers with messages and timers controlled by hand.")}</p>`;
+      : html`<p>${t("The lamps need three servers with manually controlled messages and timers.")}</p>`;
     render(html`<div class="lamps">${content}</div>`, root);
   },
 });

@@ -116,7 +116,7 @@ export function leaseBars({ clocks, is_real_time }, { axisMs, pins = [], control
       leader: clocks[0].server,
     })
     : t(
-      "After each heartbeat, a follower promises to ignore candidates for a while. A ×2 clock runs twice as fast as real time. Round trips are to S1.",
+      "After each heartbeat, a follower promises to ignore candidates for a while. A ×2 clock runs twice as fast as real time. Round trips are measured to S1.",
     );
   return html`<div class="lease-bars">${rows}${is_real_time && axis}<p class="lease-key">${key}</p></div>`;
 }

@@ -239,7 +239,7 @@ function describeGroups({ groups, shared, outcome }, titles) {
   }
   if (outcome === "overlap") {
     return withTask(
-      t("Both groups can decide, but they share {servers}.", { servers: enumeration(shared) }),
+      t("Both groups can make decisions, but they share {servers}.", { servers: enumeration(shared) }),
       t("Drag servers up or down to pull them apart."),
     );
   }

@@ -70,7 +70,7 @@ export function describeTest(question, test, vm) {
   const { state, feedback, disturbed, repair } = question;
   const decision = disturbed ? null : reachedDecision(question, vm);
   if (decision?.position === vm.position && decision.position !== question.position) {
-    return { heading: t("Here the marked choice matters"), says: decision.says };
+    return { heading: t("The marked choice matters here"), says: decision.says };
   }
   if (repair?.verdict?.accepted && test.is_own) return { heading: t("Your rule stops your attack."), says: feedback };
   if (repair?.verdict) {
@@ -90,6 +90,6 @@ export function describeTest(question, test, vm) {
     return { heading: t("It survived your attack"), says: t("That was one attack. Will it survive the next?") };
   }
   const running = test.is_own ? OWN : RUNNING[test.phase];
-  const heading = reachedDifference(question, test, vm) ? t("Here the repair makes a difference") : running;
+  const heading = reachedDifference(question, test, vm) ? t("The repair makes a difference here") : running;
   return { heading, says: decision?.says ?? null };
 }

@@ -55,7 +55,7 @@ const watchButton = ({ name, harm }, send, look) =>
 const challengeButton = ({ name, harm }, send) =>
   harm && button(t("Start the challenge"), () => send({ type: "start_challenge", variant: name }), {
     look: "sm primary",
-    title: t("Opens a cluster where you can win the challenge. Your own cluster doesn't change."),
+    title: t("Opens a cluster that's set up for the challenge. Your own cluster doesn't change."),
   });
 
 /**

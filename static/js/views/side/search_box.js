@@ -19,9 +19,9 @@ import { html, icon } from "../../page/html.js";
  */
 const describeFound = (interventions, schedules, branch) =>
   schedules === 0
-    ? t("{interventions:intervention|interventions}. It is branch {branch}.", { interventions, branch })
+    ? t("{interventions:intervention|interventions}. See branch {branch}.", { interventions, branch })
     : t(
-      "{interventions:intervention|interventions}, found in {schedules:schedule|schedules}. It is branch {branch}.",
+      "{interventions:intervention|interventions}, found in {schedules:schedule|schedules}. See branch {branch}.",
       {
         interventions,
         schedules,
@@ -52,7 +52,7 @@ function partsOf(search, send) {
   );
   if (state !== "found" || branch === null) {
     const says = state === "not_found"
-      ? t("{schedules} schedules didn't break anything in this cluster. Try another seed or a larger cluster.", {
+      ? t("Nothing broke in {schedules} schedules on this cluster. Try another seed or a larger cluster.", {
         schedules: count(schedules),
       })
       : state === "cancelled"

@@ -18,8 +18,8 @@ const TIMING_LABELS = {
 };
 
 const VERDICT_TEXTS = {
-  steady: t("Steady: leaders last, and votes rarely split."),
-  fair: t("Fair: leaders last, and votes split now and then. §5.6 recommends a factor of ten."),
+  steady: t("Steady: leaders are stable, and votes rarely split."),
+  fair: t("Fair: leaders are stable, but votes sometimes split. §5.6 recommends a factor of ten."),
   slow: t("Unstable: timers expire before votes can arrive. §5.6 recommends a factor of ten."),
   deaf: t("No leader lasts: heartbeats come too late to reset the timers."),
 };
@@ -226,7 +226,7 @@ export function createSetup(root, send) {
 
   function draw() {
     const tip = t(
-      "Edit the script or add lines such as “server S1 log=1,1,2”, which “Edit the logs” writes for you. You can drop a .raft or .trace.jsonl file anywhere on the lab.",
+      "Edit the script, or add lines such as “server S1 log=1,1,2”. “Edit the logs” can write those lines for you. You can drop a .raft or .trace.jsonl file anywhere on the lab.",
     );
     const form = html`
             <p class="narr">${t("Choose one and start. Your current cluster is kept. Use Back to return to it.")}</p>

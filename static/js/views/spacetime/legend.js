@@ -144,11 +144,11 @@ export const LEGEND = [
         `,
       },
       {
-        says: t("a server continues in each of the two branches"),
+        says: t("a server continues in both branches"),
         extra: svg`<path class="way tk${TERM}" d="M1,13H34C54,13 54,4 74,4H102M34,13C54,13 54,22 74,22H102" />`,
       },
       {
-        says: t("the first event in which the branches differ"),
+        says: t("the first event where the branches differ"),
         extra: svg`
           <g class="firstdiff">
             <path d="M54,0V26" />

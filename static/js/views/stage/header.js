@@ -67,7 +67,7 @@ function optionsOf({ pre_vote, check_quorum, network, timers }, isFull, isGuided
   if (pre_vote || (isFull && pre_vote !== undefined)) {
     said.push([
       pre_vote ? t("PreVote on") : t("PreVote off"),
-      t("With PreVote, a server first asks whether it would get the votes. It starts a new term only if it would."),
+      t("With PreVote, a server first asks whether it would get the votes. It starts a new term only if the answer is yes."),
     ]);
   }
   if (check_quorum || (isFull && check_quorum !== undefined)) {

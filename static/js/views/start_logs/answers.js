@@ -55,7 +55,7 @@ export function answerAboutCommands(rows) {
   const [one, other] = differingCommands(rows) ?? [];
   if (!one) return null;
   const says = t(
-    "At index {index}, {id} has “{command}” and {other} has “{otherCommand}”, both from term {term}. A term has one leader, which creates only one entry for each index (Log Matching, §5.3).",
+    "At index {index}, {id} has “{command}” and {other} has “{otherCommand}”, both from term {term}. A term has only one leader, and that leader creates only one entry per index (Log Matching, §5.3).",
     { ...one, other: other.id, otherCommand: other.command },
   );
   const places = /** @type {Places} */ ([one, other].map(({ id, index }) => [id, index]));
@@ -163,7 +163,7 @@ function safetyTemplate({ says, losses, undecided }, act) {
   return html`
     <p class="start-summary">${says}</p>
     ${offers.length > 0 && html`<ul class="start-offers">${offers}</ul>`}
-    ${undecided.length > 0 && html`<p>${t("The search couldn't decide about the unmarked entries.")}</p>`}
+    ${undecided.length > 0 && html`<p>${t("The search was inconclusive for the unmarked entries.")}</p>`}
   `;
 }
 

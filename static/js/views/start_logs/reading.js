@@ -23,17 +23,17 @@ export function describeProblem({ kind, line, name, index, word }) {
     pair: t("It's unclear which number in “{word}” is the term. Write only the terms.", { word }),
     unnamed: t("It's unclear which server “{word}” belongs to. Start each log with a name, such as “S1:”.", { word }),
     indices: t(
-      "“{word}” may be the indices or a log. Put “index” before it, or a name such as “S1:” before each log.",
+      "“{word}” could be either the indices or a log. Put “index” before it, or put a name such as “S1:” before each log.",
       { word },
     ),
     numbering: t("The rows start with {word}. If those are server numbers, put a colon after each one.", { word }),
     blank: t("This row is empty. Write “-” for an empty log, or remove the row."),
     twice: t("This server already has a log."),
-    conflict: t("“{word}” contradicts another remark about this server.", { word }),
+    conflict: t("“{word}” contradicts another note about this server.", { word }),
     vote: t("The vote is for {word}, which has no row.", { word }),
     header: t("The indices are “{word}”, but a log starts at index 1 and can't skip any.", { word }),
     excerpt: t(
-      "These logs start at index {word}. If all servers agree before that, you can renumber from 1.",
+      "These logs start at index {word}. If all servers agree before that index, you can renumber from 1.",
       { word },
     ),
     cases: t("This looks like several cases side by side. Enter one case at a time."),
@@ -41,7 +41,7 @@ export function describeProblem({ kind, line, name, index, word }) {
       "Is “{word}” an entry, or the server's term? Put all entries in the brackets, or write “term {word}”.",
       { word },
     ),
-    lone: t("Is “{word}” two entries, or one with its index? Write only the terms, without brackets.", { word }),
+    lone: t("Is “{word}” two entries, or one entry and its index? Write only the terms, without brackets.", { word }),
     beyond: t("“{word}” comes after the last index in the header.", { word }),
     columns: t("It's unclear which column holds which log. Write one row for each server, such as “S1: 1 1 2”."),
     none: t("No log was found. Write one row for each server, such as “S1: 1 1 2”."),
@@ -90,9 +90,9 @@ export function readingTemplate(reading) {
         ${firstIndex > 1 &&
           html`<li>${t("Renumbered: your index {index} is index 1 here.", { index: firstIndex })}</li>`}
         ${firstIndex === 0 &&
-          html`<li>${t("Your indices start at 0. Here each is one higher, as in the paper.")}</li>`}
+          html`<li>${t("Your indices start at 0. Here they start at 1, as in the paper.")}</li>`}
         ${reading.rows.some(({ commands }) => commands) &&
-          html`<li>${t("The commands are compared, but a run uses different commands in their place.")}</li>`}
+          html`<li>${t("Your commands are compared, but a run replaces them with other commands.")}</li>`}
         ${servers.map((_, at) => describeServer(reading, at))}
       </ul>
     </section>

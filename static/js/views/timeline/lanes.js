@@ -139,7 +139,7 @@ export class LaneDrawing {
   #bands = pieces(this.leader.track);
   #candidacies = pieces(this.leader.track);
   #elections = pieces(this.candidates.track);
-  #unread = el("span", { class: "unread", title: t("These events load when you go there") }, t("not loaded yet"));
+  #unread = el("span", { class: "unread", title: t("These events load when you jump to them") }, t("not loaded yet"));
   #gap = el("span", { class: "gap" });
   #bars = pieces(this.faults.track);
   #calls = pieces(this.clients.track);

@@ -47,7 +47,7 @@ function stepButtons({ playing, held, mayPass, live, inAssignment }, send) {
   // Recorded steps can still be replayed while a question is open.
   const waits = held && !mayPass && live && !playing;
   const onward = { "aria-disabled": (waits || inAssignment?.follows) && "true" };
-  const label = playing ? t("Pause") : waits ? t("Play after you answer the question") : t("Play");
+  const label = playing ? t("Pause") : waits ? t("Answer the question before you play") : t("Play");
   const verb = playing ? "pause" : "play";
   const play = { look: "primary icon play", icon: verb, "aria-label": label, title: label, ...onward };
   /**

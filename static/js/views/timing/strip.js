@@ -108,7 +108,7 @@ function drawTrack(timing, gestures, send, goal) {
       @pointerup="${gestures.up}" @pointercancel="${gestures.cancel}">
       ${drawRows(sweep, scale, { move, goal }, send)}
       ${isPredicting && sweep.events.map((each) => html`<i class="timing-event" .style="${at(each.time_us)}"></i>`)}
-      <span class="timing-mark" .style="${at(sweep.time_us)}" title="${t("Its time in your run")}"></span>
+      <span class="timing-mark" .style="${at(sweep.time_us)}" title="${t("When it happened in your run")}"></span>
       ${predicted_us !== undefined &&
         html`<span class="timing-mark predicted" .style="${at(predicted_us)}"><b>${t("Your guess")}</b></span>`}
       <div class="timing-handle" .style="${at(time_us)}" ?data-removed="${move.time_us === null}">

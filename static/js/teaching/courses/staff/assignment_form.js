@@ -49,7 +49,7 @@ const HEADINGS = {
 const CLOSING = {
   title: t("Close this assignment now?"),
   text: t(
-    "The work done so far is collected and graded. Students with an extension can continue. To reopen it, move its dates.",
+    "The work done so far is collected and graded. Students with an extension can continue. To reopen the assignment, change its dates.",
   ),
   submit: t("Close now"),
 };
@@ -117,7 +117,7 @@ function assignmentForm(draft, saved, showsAll = false) {
       options?.view(draw) ?? muted(describeLesson(draft.options)),
       kind === "quiz" &&
       hint(
-        t("Unless you supervise it, a quiz is open-book: students can look things up and try a problem in the sandbox. Puzzles allow trial and error because the lab says when the goal is reached."),
+        t("Unless you supervise it, a quiz is open-book: students can look things up and try a problem in the sandbox. They can also solve puzzles by trial and error, because the lab tells them when they reach the goal."),
       ),
       dates?.dueField(),
       titleField(),

@@ -121,8 +121,8 @@ export function dateFields(dates, isNew) {
         hint(t("Scores from Gradescope are imported even if they are late, and any late penalty applies.")),
       !isNew && hasRule("refused") && hint(
         dates.kind === "project"
-          ? t("If you move the due date to before a hand-in, that hand-in earns nothing.")
-          : t("If you move the due date to before some work was done, that work still counts."),
+          ? t("If you move the due date earlier than a hand-in, that hand-in earns no points.")
+          : t("If you move the due date earlier, work already done after the new date still counts."),
       ),
     );
   const initial = values();

@@ -27,7 +27,7 @@ export async function openErase({ id, label: name }) {
   openDialog(t("Erase {name}?", { name }), {
     fields: () => [
       muted(t(
-        "Their roster entry and all their work will be permanently deleted. Their name remains only where someone else typed it, such as in a comment, and on changes they made as a presenter. To keep the work, mark them as dropped instead.",
+        "Their roster entry and all their work will be permanently deleted. Their name remains only on changes they made as a presenter and in text that someone else typed, such as a comment. To keep the work, mark them as dropped instead.",
       )),
       matches.length > 0 && fieldset(
         t("Is this the same person?"),

@@ -65,7 +65,7 @@ function exportFields(state) {
       type: "file",
       accept: TABLE_TYPES,
       hint: t(
-        "With this file, scores are scaled to match the Canvas columns. Without it, enter each column's maximum below; the import then also replaces excuses and grades that were entered in Canvas.",
+        "With this file, scores are scaled to match the Canvas columns. Without it, enter each column's maximum below. In that case, the import also overwrites any grades and excused marks entered in Canvas.",
       ),
     }),
     state.gradebook && field(t("A higher grade in Canvas"), state, "higher", {

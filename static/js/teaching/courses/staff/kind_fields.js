@@ -49,7 +49,7 @@ const WEIGHT_LABELS = {
 const WEIGHT_HINTS = {
   ...SOURCES,
   lecture: t(
-    "By default, goals don't count because only the presenter can reach them. Students see the weights.",
+    "By default, goals don't count because only the presenter can complete them. Students see the weights.",
   ),
 };
 const ADD_BUTTON = "add-row";
@@ -261,11 +261,11 @@ function projectOptions({ stages, source = "report", trust_reports = true }) {
       field(t("Scores come from"), state, "source", {
         choices: { report: t("Reports and source code that students hand in"), gradescope: t("Gradescope") },
         hint: t(
-          "This server never runs students' programs. You test them on a Linux machine using “Check scores”.",
+          "This server never runs students' programs. You test the programs on a Linux machine using “Check scores”.",
         ),
       }),
       state.source === "report" &&
-      checkbox(t("Count reported scores until they are tested. A student can forge a report."), state, "trust_reports"),
+      checkbox(t("Count reported scores until you test the code. Students can forge reports."), state, "trust_reports"),
     ],
     values: () => ({ stages: chosenIn(checked), ...state }),
     title: () => t("Write your own Raft"),
@@ -328,11 +328,11 @@ export function gradingOptions(kind, { unsigned = 0 }, showsAll) {
   const state = { unsigned };
   return {
     view: () =>
-      field(t("Credit for a trace that this server didn't sign, in percent"), state, "unsigned", {
+      field(t("Percent credit for a trace that this server didn't sign"), state, "unsigned", {
         type: "number",
         max: 100,
         required: true,
-        hint: t("For example, one that a student made on their own laptop. There's no way to tell whose it is."),
+        hint: t("For example, a trace made on a student's own laptop. There's no way to tell who made it."),
       }),
     values: () => ({ unsigned: Number(state.unsigned) }),
   };

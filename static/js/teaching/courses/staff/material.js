@@ -79,9 +79,9 @@ export async function materialView(context) {
   ];
   return html`
     ${viewHead(t("Lessons"), actions)}
-    <p class="view-lead">${t("Lessons you write for this course. Students see one only after you assign it.")}</p>
+    <p class="view-lead">${t("Lessons you write for this course. Students see a lesson only after you assign it.")}</p>
     ${all.length > 0
       ? html`<ul class="card course-list">${repeat(all, ({ id }) => id, (each) => materialRow(context, each))}</ul>`
-      : emptyList(t("Play a situation in the lab, add a few sentences and a question, and assign it."))}
+      : emptyList(t("Play out a situation in the lab, add a few sentences and a question, and assign it."))}
   `;
 }

@@ -49,10 +49,10 @@ function confirmMerge(preview) {
         entryTable(preview),
         preview.effects.length > 0 ? effectTable(preview.effects) : muted(t("No score changes.")),
         hint(t(
-          "Lectures and homework are graded together. If both entries have the same quiz, practice set or project, the work with the lower score is deleted.",
+          "Lectures and homework are graded together. If both entries have work for the same quiz, practice set or project, the lower-scoring work is deleted.",
         )),
         hint(t(
-          "This can't be undone. The name used for the work stays in that work and in Changes until you erase {kept}. Send them their personal link afterward.",
+          "This can't be undone. The name the work was done under stays in that work and in Changes until you erase {kept}. Send the student their personal link afterward.",
           names,
         )),
         preview.may_be_two_people &&

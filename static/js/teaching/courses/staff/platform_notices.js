@@ -18,7 +18,7 @@ const WARNING_TITLES = {
 
 const WARNING_ADVICE = {
   past_due: t("All work counts as late. If the link comes from an earlier term, change the due date."),
-  copied: t("Its due date had passed, so it no longer has one. Set a new one."),
+  copied: t("Its due date had passed, so the date was removed. Set a new one."),
   invalid_due: t(
     "The assignment has no due date now. Set one here, or write it in the link as 2027-01-15T23:59+01:00.",
   ),
@@ -37,7 +37,7 @@ const REFUSAL_ADVICE = {
     "The lab's developer key is turned off, or the lab isn't installed in this course. Ask the platform's administrator.",
   ),
   unauthorized: t(
-    "The platform has refused the lab's credentials for a day, so the server has stopped trying. Ask the platform's administrator whether the lab is still registered and turned on.",
+    "The platform has refused the lab's credentials for a full day, so the server has stopped trying. Ask the platform's administrator whether the lab is still registered and turned on.",
   ),
   no_column: t(
     "The gradebook has no column for this link, or the course has concluded in Canvas. Make the activity graded and open it once, or reopen the course.",
@@ -47,11 +47,11 @@ const REFUSAL_ADVICE = {
     "The gradebook is at an address that isn't registered. Ask this server's operator to add it.",
   ),
   higher_grade: t(
-    "The gradebook has a higher grade, which the lab doesn't replace. Clear it there to send this score.",
+    "The gradebook has a higher grade, which the lab won't overwrite. Clear that grade there to send this score.",
   ),
   restored: t("This work was restored from a backup, so the gradebook may have a newer grade."),
   no_points: t("The work has no points, so the gradebook keeps its current grade."),
-  edited_grade: t("The grade was changed by hand or excused in the platform. Sending the score again replaces it."),
+  edited_grade: t("The grade was changed manually or excused in the platform. Sending the score again overwrites it."),
 };
 
 const POLL_MS = 5_000;
@@ -83,7 +83,7 @@ function linkNotices({ title, edited, warnings, retrying, error, refused }, butt
     ? [
       notice(
         t("The link to “{title}” now points to different content", { title }),
-        t("Students have already started, so it still opens the old assignment. If you switch, their work stays on this page, and only the new assignment sends scores."),
+        t("Students have already started, so the link still opens the old assignment. If you switch, their work stays on this page, and only the new assignment sends scores."),
         button(t("Switch to the new content"), "replace"),
       ),
     ]

@@ -28,7 +28,7 @@ const describeImport = (n, unknown) =>
 
 /** @param {string[]} names */
 const describeCorrected = (names) =>
-  t("For these students, a correction hides the new score until you remove it: {names}.", {
+  t("For these students, your correction overrides the new score until you remove the correction: {names}.", {
     names: withSemicolons(names),
   });
 
@@ -76,7 +76,7 @@ const failure = ({ name, at, says }) =>
  */
 function findings({ untestable, without_source, same_source, same_report }) {
   const notes = [
-    ...same_source.map((names) => t("The same source code: {names}", { names: withSemicolons(names) })),
+    ...same_source.map((names) => t("Identical source code: {names}", { names: withSemicolons(names) })),
     ...same_report.map((names) => t("The same report: {names}", { names: withSemicolons(names) })),
     ...without_source.length > 0
       ? [t("No source code to test: {names}", { names: withSemicolons(without_source) })]
@@ -115,7 +115,7 @@ export async function checkScores(context, assignment) {
       checkbox(t("Also retest students who already have a tested score"), state, "all"),
       n === 0 ? muted(t("There is nothing new to test.")) : [
         html`<p>${linkButton(t("Download {n:hand-in|hand-ins}", { n }), href, { download: true })}</p>`,
-        muted(t("Test them on a Linux machine with nothing private on it, such as a new virtual machine:")),
+        muted(t("Test them on a Linux machine with no private data on it, such as a new virtual machine:")),
         html`<code class="course-command">${command}</code>`,
       ],
     ];
@@ -126,5 +126,5 @@ export async function checkScores(context, assignment) {
     const { untestable } = /** @type {HandIns} */ (await api("GET", path));
     if (untestable.length > 0) await checkScores(context, assignment);
   }
-  openImport({ ...context, refresh }, assignment, t("The scores.csv file that the command writes"), steps);
+  openImport({ ...context, refresh }, assignment, t("The scores.csv file created by the command"), steps);
 }

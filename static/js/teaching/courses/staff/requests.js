@@ -28,7 +28,7 @@ function requestStrip({ assignments, you }, { id, label: name, request }, refres
   const texts = {
     title: t("Delete {name}'s work?", { name }),
     text: t(
-      "The work will be permanently deleted, and someone who has seen the answers can then redo it. The scores stay in the record of changes.",
+      "The work will be permanently deleted, so someone who has already seen the answers could redo it. The scores stay in the record of changes.",
     ),
     submit: t("Delete the work"),
   };

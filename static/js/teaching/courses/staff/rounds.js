@@ -36,7 +36,7 @@ export function roundRow(title, work) {
     t("{n:try|tries}", { n: tries }),
     !is_solved && t("not repaired yet"),
     (hints > 0 || !may_lack_hints) && t("{n:hint|hints}", { n: hints }),
-    may_lack_hints && t("hints from before the upgrade aren't counted"),
+    may_lack_hints && t("hints used before the upgrade aren't counted"),
     saw_solution && t("opened the attack's solution"),
   ];
   const verdict = is_first_accepted ? t("First rule held") : t("First rule failed");
@@ -82,7 +82,7 @@ export function roundSummary({ assignment, title, students, mistakes, unread }) 
     assignment,
     t("{n} of {all} first rules held", { n: counted("is_first_accepted"), all: counted("tries") }),
     t("{n} opened the attack's solution", { n: counted("saw_solution") }),
-    students.some((each) => each.may_lack_hints) && t("hints from before the upgrade aren't counted"),
+    students.some((each) => each.may_lack_hints) && t("hints used before the upgrade aren't counted"),
   ];
   const common = mistakes.slice(0, SHOWN_MISTAKES).map((mistake) => mistakeRow(title, mistake));
   const rows = students.map((each) => roundRow(html`<a href="#students/${each.id}">${each.label}</a>`, each));

@@ -29,7 +29,7 @@ function moveIn(movable) {
       field(t("Lecture or homework"), state, "index", {
         choices: Object.entries(labels),
         hint: t(
-          "It keeps its grades and links. Its students are matched to the roster, and the others are added. Students in the course who didn't take part will be marked missing. This can't be undone.",
+          "It keeps its grades and links. Its students are matched to the roster, and any without a match are added. Students in the course who didn't take part will be marked missing. This can't be undone.",
         ),
       }),
     submit: t("Move it into the course"),
@@ -46,7 +46,7 @@ function settingsForm({ course, isOwner, refresh }) {
     const { ends, ...others } = changedValues(initial, state);
     return { ...others, ...ends !== undefined && { ends: courseValues(state).ends } };
   }
-  const zoneHint = t("Changing it only affects how dates are shown. Deadlines don't move.");
+  const zoneHint = t("Changing this only affects how dates are shown. Deadlines don't move.");
   return createForm({
     fields: () => [
       titleField(state),

@@ -30,7 +30,7 @@ export const backButton = ({ assignments: [{ kind, target }] }) =>
 
 export const courseNote = () =>
   html`<p class="view-lead">${
-    t("Adding an assignment or staff turns this into a course, which students join with one link. After that, only staff can see the grades. To move it into an existing course instead, open that course's Settings.")
+    t("Adding an assignment or staff turns this into a course, and students join it with one link. After that, only staff can see the grades. To move it into an existing course instead, open that course's Settings.")
   }</p>`;
 
 /**
@@ -46,7 +46,7 @@ export function detailButtons(course) {
   }
   const table = linkButton(t("Every goal and question"), at(`/api${apiPath(course)}/gradebook?names=1`), {
     download: true,
-    title: t("Every run replayed and graded: a line for each goal and question, with names"),
+    title: t("Every run replayed and graded: one line for each goal and question, with names"),
   });
   const reports = button(t("Reports for students"), reporting(saveReports));
   return html`${reports}${course.assignments[0].kind === "lecture" && table}`;

@@ -48,7 +48,7 @@ function edit({ course, refresh }, member) {
       course.sign_on &&
       field(t("Login"), state, "login", {
         maxlength: 200,
-        hint: t("The name your university's single sign-on reports for them."),
+        hint: t("Their username in your university's single sign-on system."),
       }),
     ],
     submit: member ? t("Save") : t("Create the invitation"),

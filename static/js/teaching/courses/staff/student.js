@@ -31,7 +31,7 @@ import { workOf } from "./work.js";
 const RELEASE_DIALOG = {
   title: t("Free this name?"),
   text: t(
-    "Every device is signed out, and the name can be chosen again. The work is kept, so whoever chooses the name sees it.",
+    "All devices are signed out, and the name becomes available again. The work is kept, so anyone who chooses the name will see that work.",
   ),
   submit: t("Free the name"),
 };
@@ -94,7 +94,7 @@ function correct({ assignment, correction, computed, possible }, { put, onDone }
         asksForExtra = true;
         throw new FieldError(
           fieldId(state, "points"),
-          `${error.message} ${t("Change it, or check the box to confirm it.")}`,
+          `${error.message} ${t("Change the score, or check the box to confirm it.")}`,
         );
       }
     },
@@ -118,7 +118,7 @@ function excuse({ course, refresh }, student, grades) {
       course.platform &&
       hint(
         t(
-          "No more scores are sent for it. The lab can't tell {platform} why, so excuse the student there too.",
+          "No more scores will be sent for it. The lab can't tell {platform} why, so excuse the student there too.",
           {
             platform: course.platform,
           },
@@ -152,7 +152,7 @@ function totals({ grades, total, possible, shown_total, shown_possible }) {
     <dl class="course-totals">
       ${item(t("Work that is graded or missing"), total, possible)}
       ${shown_possible !== possible &&
-        item(t("As the student sees it, without hidden scores and work in progress"), shown_total, shown_possible)}
+        item(t("As the student sees it, without hidden scores or work in progress"), shown_total, shown_possible)}
       ${item(t("All assignments, as in the gradebook"), total, all)}
     </dl>
   `;
@@ -234,7 +234,7 @@ export async function studentView(context) {
   if (grades.some(({ status }) => status === "grading")) context.refreshSoon();
   const showLink = async () =>
     showPath(
-      t("{name} continues with this link", { name: student.label }),
+      t("{name} can continue with this link", { name: student.label }),
       t("It opens this student's work. Don't give it to anyone else."),
       (await api("POST", `/students/${id}/link`)).path,
     );

@@ -19,9 +19,9 @@ function giveUpName(name, hasWork, reload) {
     title: t("Not {name}?", { name }),
     text: hasWork
       ? t(
-        "There is work under this name, so your instructor must agree to delete it and free the name. If the work is someone else's, cancel and sign out instead.",
+        "There is work under this name, so your instructor has to approve deleting it and freeing the name. If the work is someone else's, cancel and sign out instead.",
       )
-      : t("The name is freed for its owner, and you choose again."),
+      : t("The name becomes available to its owner, and you choose a new one."),
     submit: hasWork ? t("Ask my instructor") : t("Choose again"),
   };
   const release = () =>
@@ -71,7 +71,7 @@ export function accountButtons(reload) {
   };
   const deletion = {
     title: t("Delete all your work in this course?"),
-    text: t("Your instructor must agree first and keeps a record of your scores. You stay on the roster."),
+    text: t("Your instructor has to approve this and will keep a record of your scores. You stay on the roster."),
     submit: t("Ask my instructor"),
   };
   async function deleteWork() {

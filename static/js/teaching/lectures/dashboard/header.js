@@ -80,7 +80,7 @@ function strips(dash, ask) {
     dash.refused > 0 &&
     warning(
       t("{n:student|students} couldn't explore alone", { n: dash.refused }),
-      t("All the server's rooms were in use. These students can follow you and try again when others have returned."),
+      t("All the server's rooms were in use. These students can follow you for now and try again once others return to the class."),
     ),
     dash.lowLimits.length > 0 &&
     warning(

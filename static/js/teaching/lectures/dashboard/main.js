@@ -105,7 +105,7 @@ async function runAction(action) {
       const { ticket, minutes } = await ask("POST", lecturePath(id, `${member}/ticket`), {});
       const name = known?.rows?.find((row) => "member" in action && row.id === action.member)?.name ?? "";
       const link = `${location.origin}${at("/join")}#ticket=${id}.${ticket}`;
-      const text = t("It works once, within {minutes} minutes.", { minutes });
+      const text = t("It works only once and expires in {minutes} minutes.", { minutes });
       showExplainedLink(lecturePath(id, "/qr"), t("{name} can rejoin with this link", { name }), text, link, say);
     },
     forget: () => ask("POST", lecturePath(id, `${member}/forget`), {}),

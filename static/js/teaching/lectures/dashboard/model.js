@@ -18,7 +18,7 @@ const GOAL_LABELS = {
   partial: (/** @type {number} */ percent) => (percent > 0 ? t("partly, {percent}%", { percent }) : t("partly")),
   given: t("the class had met it before"),
   skipped: t("skipped"),
-  lost: t("was met, no longer holds"),
+  lost: t("was met but no longer holds"),
   open: t("open"),
 };
 

@@ -46,7 +46,7 @@ export async function openProblemChooser(id) {
     });
   const notes = [
     can_grade
-      ? t("If it counts, students who don't answer get no points for it.")
+      ? t("If it counts, students who don't answer don't get points for it.")
       : t("It isn't graded because this lecture's weights don't give points for problems."),
     t("Each student answers once, and the answers are shown without names."),
     t("If a problem has several parts, the class gets only the first."),

@@ -330,7 +330,7 @@ export class Attending {
     if (head.frozen && !presents(this.known)) return t("The lecture is frozen. Nobody can act until it resumes.");
     if (!this.follows) return "";
     if (presents(this.known)) {
-      return t("{name} has control. Take it back to act yourself.", { name: head.control_name ?? "" });
+      return t("{name} has control. Take it back to make changes yourself.", { name: head.control_name ?? "" });
     }
     return head.follow_me
       ? t("Explore alone to do this yourself. Your controls are paused while you follow.")

@@ -88,7 +88,7 @@ export function statusOf(known, place, over, ways) {
     return {
       key: "alone",
       title: t("Exploring alone"),
-      text: t("Your work here is your own. The class continues without you."),
+      text: t("You're working on your own here. The class continues without you."),
       button: back,
     };
   }

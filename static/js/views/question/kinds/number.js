@@ -53,8 +53,8 @@ function drawAnswer({ question }) {
  */
 const describeTolerance = (off, question) =>
   question.unit && !off.endsWith("%")
-    ? t("Answers within {off} {unit} also count as right.", { off, unit: unitFor(off, question) })
-    : t("Answers within {off} also count as right.", { off });
+    ? t("Answers within {off} {unit} also count as correct.", { off, unit: unitFor(off, question) })
+    : t("Answers within {off} also count as correct.", { off });
 
 /** @param {QuestionContext} asking */
 function drawNumber(asking) {

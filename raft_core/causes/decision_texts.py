@@ -72,7 +72,7 @@ class Decided(Texts):
     counted_pre_vote = Text("counted {sender}'s pre-vote")
     aborted_transfer = Text("aborted the leadership transfer")
     kept_transfer = Text("kept waiting for its leadership transfer")
-    trusted_commit_index = Text("started a read with what it knew to be committed")
+    trusted_commit_index = Text("started a read based on the commits it knew about")
     held_read = Text("made the read wait")
     counted_for_read = Text("counted {sender}'s reply as confirming a read")
     confirmed_read = Text("let the read go ahead")
@@ -104,12 +104,12 @@ class Decided(Texts):
     entered_without_vote = Text("entered the new term without a vote")
     picked_timeout = Text("picked an election timeout between {shortest} and {longest}")
     stood_with = Text("started an election and voted for itself")
-    stood_without_vote = Text("started an election without using up its own vote")
+    stood_without_vote = Text("started an election without recording its own vote")
     required = Text("waited for {value} of {voters:voter|voters} to agree")
     required_fewer = Text("waited for only {value} of {voters:voter|voters} to agree")
     won_with_few = Text("became leader with only {count} of {voters:vote|votes}")
     confirmed_alone = Text("said OK when no other server had the write")
-    confirmed_with_few = Text("said OK with the write known to be on only {count} of {voters:voter|voters}")
+    confirmed_with_few = Text("said OK when the write was known to be on only {count} of {voters:voter|voters}")
     committed_with_few = Text("committed index {index}, known to be on only {count} of {voters:voter|voters}")
     read_with_few = Text("answered a read before a majority had confirmed that it was still the leader")
     led_with_log = Text("started as leader with the log up to index {value}")
@@ -127,11 +127,11 @@ class Decided(Texts):
     counted_servers = Text("counted {value} as voters")
     appended_configuration = Text("changed the members to {value} in one step")
     appended_joint = Text("first used a joint configuration, so that the old and new voters decide together")
-    made_snapshot = Text("made a snapshot up to index {value}")
+    made_snapshot = Text("took a snapshot up to index {value}")
     filled_snapshot = Text("saved {count:client session|client sessions} and the configuration {members} in a snapshot")
     used_round = Text("relied on heartbeat round {value} for a read")
     used_read_index = Text("started a read that sees the log up to index {value}")
-    asked_leader = Text("asked the leader how far the log is committed")
+    asked_leader = Text("asked the leader how much of the log is committed")
     began_lease = Text("started the lease at {time}")
     held_lease = Text("let the lease last for {value}")
 
@@ -140,15 +140,15 @@ class Purposes(Texts):
     """The reason for each choice, under its name. A judgement gives its own, with the values that it compared."""
 
     survives_restart = Text("The term, the vote and the log are on disk, so that a server keeps its promises.")
-    vote_under_leader = Text("A vote holds for the whole term, even after a leader is known.")
+    vote_under_leader = Text("A vote is binding for the whole term, even after a leader is known.")
     merged_log = Text(
         "A follower deletes only the first conflicting entry and all later ones, and appends only what it lacks."
     )
     follower_commit_index = Text(
-        "A follower commits only entries that the request proves match the leader's, and it never lowers commitIndex."
+        "A follower commits an entry only if the request proves it matches the leader's. commitIndex never decreases."
     )
     acknowledged_index = Text(
-        "A reply vouches only for the entries that the request has checked. Later entries may come from another leader."
+        "A reply covers only the entries that the request has verified. Later entries may come from another leader."
     )
     applies_until = Text("Only committed entries are applied, because any other entry can still be replaced.")
     applies_next = Text("Every server applies every entry, in log order.")
@@ -176,13 +176,13 @@ class Purposes(Texts):
     )
     snapshot_index = Text("A snapshot covers only applied entries, because only those are in the state machine.")
     snapshot_contents = Text(
-        "A snapshot replaces entries, so it must keep their sessions and their latest configuration."
+        "A snapshot replaces entries, so it must include the client sessions and the latest configuration from them."
     )
     term_after_snapshot = Text("A server's term never decreases, regardless of the term of the snapshot's last entry.")
     read_round = Text("Only heartbeats sent after a read arrives can show that the server is still the leader.")
     follower_read_index = Text("A follower's own commitIndex may be stale.")
     lease_start = Text(
-        "A lease begins when the heartbeats are sent, because the followers' timers may have run since then."
+        "A lease begins when the heartbeats are sent, because the followers' timers may have been running since then."
     )
     lease_end = Text("A lease is shorter than the election timeout by the maximum clock drift.")
 
@@ -198,7 +198,7 @@ class Instead(Texts):
         "The entry is from an earlier term, so another leader can still replace it, even if a majority has it. It "
         "commits only along with an entry from the leader's own term."
     )
-    not_on_disk = Text("Until the term, vote or entries behind this message are on disk, a crash erases them.")
+    not_on_disk = Text("The term, vote or entries behind this message aren't on disk, so a crash erases them.")
     unconfirmed = Text("No majority has confirmed its leadership, so a newer leader may have changed the value.")
     counted_before = Text("It's a duplicate of a reply whose vote was already counted.")
     retry = Text("The client had only resent the same request, as its serial number shows.")

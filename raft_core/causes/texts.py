@@ -99,7 +99,7 @@ class Answers(Texts):
     log_was_too_old = Text("Too many voters had a more up-to-date log than {server} and had to refuse it.")
     timer_runs = Text("A follower starts an election only on a timeout. {server}'s timer runs until {time}.")
     still_hears = Text("Heartbeats from {leader} still restart {server}'s timer, with or without a majority.")
-    leader_still_heard = Text("Too many voters still hear from their leader, {leader}, and won't back another.")
+    leader_still_heard = Text("Too many voters still hear from their leader, {leader}, and won't vote for anyone else.")
     timers_by_hand = Text("In this run, servers time out only when you tell them to.")
     only_pre_votes = Text("{candidate} only asked for pre-votes, which don't change anyone's term.")
     term_not_newer = Text("Only a newer term deposes a leader, and {candidate} was a candidate in term {term}.")
@@ -121,12 +121,12 @@ class Answers(Texts):
     removed_itself = Text("{server} has committed a configuration in which it isn't a voter.")
     unaware = Text("{server} hasn't heard that {leader} leads term {term}.")
     keeps_leading = Text("Without CheckQuorum, a leader steps down only when a message tells it about a newer term.")
-    checks_quorum_later = Text("{server} checks whether it still hears from a majority only once per election timeout.")
+    checks_quorum_later = Text("{server} checks only once per election timeout whether it still hears from a majority.")
     log_too_old = Text("Too many voters have a more up-to-date log than {server} and must refuse it.")
     majority_of = Text("Its configuration has {voters} voters, so a majority takes at least {count}.")
     no_majority = Text("{server} can count on only {share}.")
     no_joint_majority = Text("Joint consensus needs two majorities, and {server} reaches {share}.")
-    entries_missing = Text("Entries that {leader} has committed haven't reached {server}.")
+    entries_missing = Text("{server} hasn't received entries that {leader} has committed.")
     replaced = Text("It wasn't committed, and the leader {leader} has a different entry at index {index}.")
     replaced_after = Text(
         "It wasn't committed, and it came after index {index}, where the leader {leader} has a different entry."
@@ -149,8 +149,7 @@ class Answers(Texts):
     sent_again = Text("{client} got no acknowledgment for index {index}, so it resent the same request.")
     enough_copies = Text("{leader} committed it after counting copies on {share}.")
     committed_by_counting = Text(
-        "{leader} counted its copies in term {term}, which is unsafe for an entry from an earlier term, {earlier} "
-        "(§5.4.2)."
+        "{leader} counted its copies in term {term}, but the entry is from term {earlier}, so that's unsafe (§5.4.2)."
     )
     committed_with_later = Text("{leader} committed a later entry, {index}, which also commits all earlier entries.")
     waits_for_own_entry = Text(
@@ -173,7 +172,7 @@ class Answers(Texts):
         "committed, the second entry switches to just the new voters."
     )
     commit_index_lost = Text("The commit index isn't stored on disk, so {server} lost it in the crash.")
-    commit_not_announced = Text("{server} learns that from a leader's later messages, and none has said so yet.")
+    commit_not_announced = Text("{server} learns that from a leader's later messages, and none has reported it yet.")
     other_entry = Text("{server} has a different entry at index {index}, from a newer term ({term}).")
     wiped = Text("{server} lost its disk, and no leader has copied the entry to it since.")
     believes_copied = Text(
@@ -192,7 +191,7 @@ class Answers(Texts):
     no_reply = Text("The request went to {server}, which isn't the leader and hasn't replied.")
     takes_no_requests = Text("{leader} is the leader, but it couldn't accept the request at that moment.")
     hands_over = Text("{leader} is transferring leadership to {target} and doesn't accept requests in the meantime.")
-    read_confirmed = Text("A newer leader could exist, so a majority first had to confirm this one's leadership.")
+    read_confirmed = Text("A newer leader could exist, so a majority first had to confirm this server's leadership.")
     read_locally = Text("A local read doesn't check with other servers, so its value can be stale.")
     one_target = Text("This request was meant only for {server}.")
     read_logged = Text("This read is an entry in the log, so it had to be committed like a write.")
@@ -259,7 +258,7 @@ class Moments(Texts):
     entry = Text("entry {index}")
     background_write = Text("The background load sent a write.")
     appended = Text("{leader} added {entry} to its log.")
-    appended_late = Text("{leader} hadn't heard about that, and added {entry} to its log.")
+    appended_late = Text("{leader} hadn't heard about that yet and added {entry} to its log.")
     on_its_way = Text("{leader} added the entry, and it takes time to reach {server}.")
     committed = Text("{leader} committed {entry}.")
     lacks = Text("{server} lacks {entry}, which {holder} has.")

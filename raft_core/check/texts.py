@@ -46,7 +46,7 @@ class Found(Texts):
     leader_is_no_voter = Text("{server} leads term {term}, but isn't a voter in {configuration}.")
     too_great_a_change = Text("{server} went from {old} to {new} in one step: two majorities might not share a server.")
     led_without_majority = Text(
-        "{server} leads term {term} with votes from {votes}: {count} of the {needed} that it needs from {voters}."
+        "{server} leads term {term} with votes from {votes}: only {count} of the {needed} it needs from {voters}."
     )
     vote_not_on_disk = Text("{server} told {candidate} about its vote in term {term} before that vote was on disk.")
     term_not_on_disk = Text("{server} answered {other} in term {term} before that term was on disk.")
@@ -124,8 +124,8 @@ class Found(Texts):
     applied_before = Text("{server} applied {entry}, but it had already applied {other} at that index.")
     applied_another = Text("{server} applied {entry}, but at the same index {other} applied {other_entry}.")
     discarded_matching_log = Text(
-        "{server} discarded its log up to index {last} for the snapshot at index {index}, although the log has the "
-        "same entry there and continues after it."
+        "{server} discarded its log up to index {last} for the snapshot at index {index}, even though the log has that "
+        "entry and later ones."
     )
     kept_conflicting_log = Text(
         "{server} kept its log after the snapshot at index {index}, although the log has term {term} there and the "

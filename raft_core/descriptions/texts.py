@@ -71,7 +71,7 @@ class Events(Texts):
     disk_full = Text("{server}'s disk is full and can't accept writes.")
     disk_hangs = Text("{server}'s disk hangs.")
     clock_changed = Text("{server}'s clock runs at {percent}%.")
-    setting_changed = Text("The setting {key} is now {value}.")
+    setting_changed = Text("The {key} setting is now {value}.")
 
     link_cut = Text("Messages from {source} no longer reach {target}.")
     link_healed = Text("Messages from {source} reach {target} again.")

@@ -61,12 +61,12 @@ class ChangeTexts(Texts):
         "with whatever currentTerm is by then."
     )
     late_append_why = Text(
-        "S1 learns about term 2, which S2 leads, between the check and the append. It still appends, so two different "
-        "entries have the same index and term."
+        "Between the check and the append, S1 learns about S2's term 2. S1 still appends, so two different entries "
+        "have the same index and term."
     )
     high_match = Text("A leader's matchIndex for a follower can be too high: it is raised when the entries are sent.")
     high_match_why = Text(
-        "matchIndex is the evidence for a commit. S1 commits an entry that nobody else has, and the next leader "
+        "The leader relies on matchIndex to commit. S1 commits an entry that nobody else has, and the next leader "
         "lacks it."
     )
     lost_tail = Text("A restart can lose the last entry of the log, although it had been written to disk.")
@@ -112,8 +112,8 @@ class ChangeTexts(Texts):
         "it sends only heartbeats, and no reply changes nextIndex."
     )
     misses_snapshot_why = Text(
-        "The follower needs exactly the last entry that was discarded, so it never catches up. If the leader needs "
-        "that follower for a majority, nothing commits. No log gets a wrong entry."
+        "The follower needs exactly the last discarded entry, so it never catches up. If the leader needs that "
+        "follower for a majority, nothing commits. No log gets a wrong entry."
     )
     one_entry = Text("An AppendEntries carries at most one entry.")
     one_entry_why = Text(
@@ -134,19 +134,20 @@ class ChangeTexts(Texts):
         "may have stepped down."
     )
     late_send_why = Text(
-        "The request still carries the term it was created in, so it's no different from one that the network delayed. "
-        "A server in a later term rejects it."
+        "The request still carries its original term, so it's just like a request that the network delayed. A server "
+        "in a later term rejects it."
     )
     pre_vote = Text(
         "Before it starts an election, a server asks whether a majority would vote for it, and waits if not."
     )
     pre_vote_why = Text(
-        "This is PreVote. The election itself is unchanged, so it's just as safe. Without a leader, the server with "
-        "the best log among a majority still gets its pre-votes."
+        "This is PreVote. The election itself is unchanged, so it's just as safe. Without a leader, the most "
+        "up-to-date server in a majority still gets its pre-votes."
     )
     check_quorum = Text("A leader steps down if it has not heard from a majority for an election timeout.")
     check_quorum_why = Text(
-        "A leader may crash at any time, so it may also step down. It only does so when it couldn't commit anyway."
+        "Raft already tolerates a leader crashing at any time, so stepping down is safe. The leader only steps down "
+        "when it couldn't commit anyway."
     )
     next_from_reply = Text(
         "After a success, a leader sets nextIndex to just after that request, even if a late reply lowers it."
@@ -160,15 +161,15 @@ class ChangeTexts(Texts):
         "it. commitIndex never falls."
     )
     match_from_reply_why = Text(
-        "A matchIndex that is too low never claims a copy that doesn't exist. At worst a commit waits for the reply to "
-        "the next heartbeat."
+        "If matchIndex is too low, the leader never counts a copy that doesn't exist. At worst, a commit waits for the "
+        "reply to the next heartbeat."
     )
     damaged_next = Text(
         "Once, a memory fault sets a leader's nextIndex for one follower to some value from 1 to its last index + 1."
     )
     damaged_next_why = Text(
-        "nextIndex is only a guess, which the follower's consistency check tests. If it's too high, rejections lower "
-        "it. If it's too low, some entries are sent again. Only matchIndex counts toward a commit."
+        "nextIndex is only a guess, and the follower's consistency check verifies it. If the guess is too high, "
+        "rejections lower it. If it's too low, some entries are sent again. Only matchIndex counts toward a commit."
     )
     damaged_commit = Text(
         "Now and then, a follower resets commitIndex and lastApplied to 0, and empties its state machine. It "
@@ -191,22 +192,22 @@ class ChangeTexts(Texts):
     )
     one_entry_shown = Text("S3 lacks four entries. It gets them one by one, and ends up with the leader's log.")
     disk_first_shown = Text(
-        "S1's disk is slow. The followers get the entry only after S1 has written it, and then it commits."
+        "S1's disk is slow. The followers get the entry only after S1 has written it, and then the entry commits."
     )
     twice_shown = Text(
         "S2 gets a RequestVote twice and grants it twice, but S1 counts one vote. S2 then gets an entry twice and "
         "stores it once."
     )
     pre_vote_shown = Text(
-        "S3 is cut off and keeps asking without incrementing its term. When it's back and S1 crashes, the other two "
-        "still elect a leader."
+        "S3 is cut off and keeps asking for pre-votes without incrementing its term. When S3 is back and S1 crashes, "
+        "the other two still elect a leader."
     )
     next_from_reply_shown = Text(
         "A late reply lowers S1's nextIndex for S2, so S1 sends entry 2 again. S2 ignores the copy, and its reply "
         "raises nextIndex."
     )
     late_send_shown = Text(
-        "S1's AppendEntries is held back until S1 has stepped down. It still has term 1, so S3 rejects it."
+        "S1's AppendEntries is held back until S1 has stepped down. The request still has term 1, so S3 rejects it."
     )
     damaged_commit_shown = Text(
         "A restart resets S2's commitIndex and empties its state machine. After the next heartbeat, S2 has applied "
@@ -219,12 +220,12 @@ class ChangeTexts(Texts):
         "candidate's log is also at least as long."
     )
     term_and_length_why = Text(
-        "A server with a long log and an old last term, and one with a short log and a later last term, refuse each "
-        "other in every term. Granting fewer votes can't elect the wrong leader."
+        "One server has a long log with an old last term, and another has a short log with a later one. They refuse "
+        "each other in every term. Granting fewer votes can't elect the wrong leader."
     )
     repeated = Text("A voter refuses a repeated RequestVote, even from the candidate that it has voted for.")
     repeated_why = Text(
-        "This only matters if the first reply is lost. At worst that election fails, and the next term frees the vote."
+        "It only matters if the first reply is lost. At worst, that election fails, and votedFor resets next term."
     )
     repeated_shown = Text("S2's vote is lost, and S2 refuses the repeated request. S1 tries again and wins term 2.")
     one_by_one = Text(

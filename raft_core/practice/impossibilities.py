@@ -27,12 +27,12 @@ class ProofTexts(Texts):
         "entries from a later term than its own, so the terms in a log never decrease."
     )
     log_matching = Text(
-        "{one} and {other} both have an entry from term {term} at index {index}, so their logs must be equal up to "
-        "there (Log Matching, §5.3). But they differ at index {differing}."
+        "{one} and {other} both have an entry from term {term} at index {index}, so their logs must be identical up to "
+        "that index (Log Matching, §5.3). But they differ at index {differing}."
     )
     two_leaders = Text(
         "The entries from term {term} start at index {first} on {one}, but at index {second} on {other}. A term has "
-        "only one leader, which only appends to its log, so they can't start at two indices (§5.2, §5.3)."
+        "only one leader, and it only appends, so its entries can't start at two different indices (§5.2, §5.3)."
     )
     elected_empty = Text(
         "The leader of term {term} wrote its first entry at index 1, so its log was empty when it won."
@@ -43,12 +43,12 @@ class ProofTexts(Texts):
     )
     entry = Text("entry {index} of {server}")
     refusers = Text(
-        "But {entries} are from earlier terms, and more up to date than that. No log can hold two of them, so "
-        "{count} different servers had them then, and each would have refused its vote."
+        "But {entries} are from earlier terms and are more up to date than that log. No log can hold two of them, so "
+        "{count} different servers had them at the time, and each would have refused its vote."
     )
     refuser = Text(
-        "But {entry} is from an earlier term, and more up to date than that. Some server had it then, and would have "
-        "refused its vote."
+        "But {entry} is from an earlier term and is more up to date than that log. Some server had it at the time and "
+        "would have refused its vote."
     )
     too_few = Text("That leaves at most {votes} of the {size} votes, which isn't a majority (§5.4.1).")
 

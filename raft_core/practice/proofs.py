@@ -39,7 +39,7 @@ class ProveItTexts(Texts):
     unchanged = Text("These servers follow Raft's own rules. The solution's moves do no harm.")
 
     votes_twice = Text("Any two majorities share a server. Let a term 1 candidate reach a server that voted for S1.")
-    own_vote = Text("A server that has won with its own vote still has an empty votedFor, so it can vote for a rival.")
+    own_vote = Text("A server's votedFor stays empty after it votes for itself and wins, so it can vote for a rival.")
     clears = Text("A server can vote again in the same term, but only after it has heard from the winner.")
     lost_vote = Text("A server that has voted for S1 can vote again in term 1, once it has forgotten that vote.")
     replies = Text("Two servers aren't a majority of five, unless a vote arrives twice.")
@@ -47,7 +47,7 @@ class ProveItTexts(Texts):
     late_votes = Text("A vote from term 1 is on its way to S1. Let it arrive in term 2, when S2 votes for S3.")
     ignores_logs = Text("Every majority includes a server with the committed entry, but that server no longer refuses.")
     last_terms = Text(
-        "A log can end in the latest term and still be too short. Only one of the two stragglers has such a log."
+        "A log can end in the latest term and still be too short. Only one of the two stragglers has a log like that."
     )
     lengths = Text(
         "S1 has the longest log, but its last entries are old. It must start an election in a term where nobody has "
@@ -57,12 +57,12 @@ class ProveItTexts(Texts):
         "One server has the committed entry but hasn't learned that it's committed, so it doesn't protect the entry."
     )
     old_terms = Text(
-        "Let S1 commit entry 2 by copying it to a majority. S5's last entry has a later term, so S5 can still win, in "
-        "a term where nobody has voted (Figure 8)."
+        "Let S1 commit entry 2 by copying it to a majority. S5's last entry has a later term, so S5 can still win a "
+        "term where nobody has voted (Figure 8)."
     )
     truncates = Text(
-        "Let the write overtake the older heartbeat. S2 acknowledges the entry, and the heartbeat then deletes it, "
-        "so only S1 has it."
+        "Let the write overtake the older heartbeat. S2 acknowledges the entry, and then deletes it when the heartbeat "
+        "arrives, so only S1 has it."
     )
     index_only = Text(
         "S3's log is long enough to pass the check, so its wrong entry stays. A heartbeat then says that this index "

@@ -35,11 +35,11 @@ class StartTexts(Texts):
         "itself (§5.2)."
     )
     too_few_in_term = Text(
-        "There are entries from term {term}, so it had a leader. That takes {needed} votes, and only {count} of the "
-        "servers reached that term (§5.2)."
+        "There are entries from term {term}, so that term had a leader. Winning takes {needed} votes, and only {count} "
+        "of the servers reached that term (§5.2)."
     )
     votes_are_split = Text(
-        "There are entries from term {term}, so it had a leader. But with these votes nobody could have gotten "
+        "There are entries from term {term}, so that term had a leader. But with these votes nobody could have gotten "
         "{needed}, because each server votes once per term (§5.2)."
     )
     commit_on_minority = Text(

@@ -24,14 +24,14 @@ class TrialTexts(Texts):
         "Elect a leader that has an uncommitted entry from an earlier term, and follow its commitIndex."
     )
     diverged_log = Text(
-        "Give a follower a log that differs from the leader's, and follow the next AppendEntries to it."
+        "Give a follower a log that differs from the leader's, and watch what the next AppendEntries does."
     )
     late_message = Text("Let an AppendEntries or its reply arrive after a newer one.")
     one_write = Text("Follow one write to its commit, and let some of its messages get lost.")
     restart = Text("Let a server crash and restart just after it has replied to a request.")
     new_term = Text("Let a new term begin right when the lock is released.")
-    cut_off = Text("Cut one server off from the others and try both the leader and a follower.")
-    discarded_entry = Text("Let a follower need exactly the last entry that the leader has discarded.")
+    cut_off = Text("Cut one server off from the others. Try it with the leader and with a follower.")
+    discarded_entry = Text("Set up a follower whose next needed entry is the last one that the leader has discarded.")
 
 
 @dataclass(frozen=True)

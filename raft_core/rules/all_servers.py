@@ -72,9 +72,9 @@ VOTE_IN_NEW_TERM: Final = Choice[Node, Message, int](
     ("node", "message"),
     "5.2",
     lambda node, message: NOBODY,
-    "it's free again: the vote for {node.voted_for_name} applied to term {node.current_term}",
+    "it's cleared: the vote for {node.voted_for_name} applied to term {node.current_term}",
     words=server_name,
-    instead=((lambda node, message, vote: node.voted_for == NOBODY, "it is free: a new term brings a new vote"),),
+    instead=((lambda node, message, vote: node.voted_for == NOBODY, "it's unused: each term has its own vote"),),
 )
 
 STEPS_DOWN: Final = Judgement[Node, Message](
@@ -103,7 +103,7 @@ MAY_ANSWER: Final = Judgement[Node, Message](
         Clause(
             "vote_durable",
             "Figure 2",
-            "Is everything it decided on disk?",
+            "Are all its decisions saved on disk?",
             lambda node, message: node.is_durable,
             "the disk has term {node.disk.current_term}, its vote and its log",
             "its latest write isn't on disk yet, and this message waits for it",
@@ -113,7 +113,7 @@ MAY_ANSWER: Final = Judgement[Node, Message](
         Clause(
             "log_durable",
             "Figure 2",
-            "Is everything it decided on disk?",
+            "Are all its decisions saved on disk?",
             lambda node, message: node.is_durable,
             "the log is on disk up to {node.durable_index}",
             "its latest write isn't on disk yet, and this message waits for it",

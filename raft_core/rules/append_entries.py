@@ -53,7 +53,7 @@ ANSWERS_OLD_LEADER: Final = Judgement[Node, AppendEntries](
             "5.1",
             "Must an outdated leader learn about the newer term?",
             lambda node, request: True,
-            "{node.name} is in term {node.current_term} and says so",
+            "{node.name} is in term {node.current_term} and replies with that term",
             "{node.name} stays silent",
         ),
     ),
@@ -117,7 +117,7 @@ VOTE_UNDER_LEADER: Final = Choice[Node, AppendEntries, ServerId](
     ("node", "request"),
     "5.2",
     lambda node, request: node.voted_for,
-    "it stays with {node.voted_for_name}: a vote holds for all of term {node.current_term}",
+    "it stays with {node.voted_for_name}: a vote is binding for all of term {node.current_term}",
     words=server_name,
     instead=((lambda node, request, vote: vote == NOBODY, "nothing: it hasn't voted in term {node.current_term}"),),
 )
@@ -146,15 +146,15 @@ MERGED_LOG: Final = Choice[Node, AppendEntries, Merge](
     ("node", "request"),
     "5.3",
     merge,
-    "all of it stays, and the new entries follow after index {value.keep}",
+    "it's all kept, and the new entries are appended after index {value.keep}",
     instead=(
         (
             lambda node, request, merged: merged.keep < node.log.last_index,
-            "it stays up to {value.keep}; the rest, up to {node.log.last_index}, conflicts with the new entries",
+            "it's kept up to {value.keep}; the rest, up to {node.log.last_index}, conflicts with the new entries",
         ),
         (
             lambda node, request, merged: merged.skip == len(request.entries),
-            "all of it stays: it already has the new entries",
+            "it's unchanged: it already has the new entries",
         ),
     ),
 )
@@ -171,7 +171,7 @@ ACKNOWLEDGED_INDEX: Final = Choice[Node, AppendEntries, int](
 
 FOLLOWER_COMMIT_INDEX: Final = Choice[Node, AppendEntries, int](
     "follower_commit_index",
-    "How far is {node.name}'s log committed?",
+    "How much of {node.name}'s log is committed?",
     "AppendEntries, Figure 2",
     ("node", "request"),
     "5.3",

@@ -87,7 +87,7 @@ COUNTS_OWN_VOTE: Final = Judgement[Node, Candidate](
         Clause(
             "durable",
             "Figure 2",
-            "Is everything it decided on disk?",
+            "Are all its decisions saved on disk?",
             lambda node, candidate: node.is_durable,
             "term {node.disk.current_term} and the vote are on disk",
             "its latest write isn't on disk yet, and its own vote waits for it",
@@ -116,7 +116,7 @@ COUNTS_VOTE: Final = Judgement[Node, RequestVoteReply](
             "Was the vote given in this term?",
             lambda node, reply: reply.term == node.current_term,
             "{reply.term} = {node.current_term}",
-            "{reply.term} ≠ {node.current_term}: a vote holds for only one term",
+            "{reply.term} ≠ {node.current_term}: a vote is valid for only one term",
         ),
         Clause(
             "granted",
@@ -132,7 +132,7 @@ COUNTS_VOTE: Final = Judgement[Node, RequestVoteReply](
             "Is this the first time it's been counted?",
             lambda node, reply: isinstance(node.role, Candidate) and reply.source not in node.role.votes,
             "votes so far: {node.voters_so_far}",
-            "votes so far: {node.voters_so_far}; the same voter doesn't count twice",
+            "votes so far: {node.voters_so_far}; a voter isn't counted twice",
             instead=((lambda node, reply, new: not node.votes, NO_VOTES),),
         ),
     ),

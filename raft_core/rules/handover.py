@@ -51,8 +51,8 @@ STAYS_IN_OFFICE: Final = Judgement[Node, Tally](
             "Did enough voters answer within a minimum election timeout?",
             lambda node, tally: tally.is_reached,
             "{tally.words} answered in that time: {tally.who}",
-            "{tally.words} answered in that time: {tally.who}; others may have elected a leader, and clients should "
-            "not wait here",
+            "{tally.words} answered in that time: {tally.who}; others may have elected a leader, and clients "
+            "shouldn't keep waiting on this server",
         ),
     ),
 )
@@ -109,8 +109,8 @@ GIVES_TRANSFER_UP: Final = Judgement[Node, Waiting](
             "diss. 3.10",
             "Has it waited for an election timeout?",
             lambda node, waiting: waiting.since_us >= waiting.timeout_us,
-            "it has waited {waiting.since} of {waiting.timeout}: clients have waited long enough",
-            "it has waited {waiting.since} of {waiting.timeout}",
+            "it has waited {waiting.since} (limit {waiting.timeout}), and clients can't be blocked any longer",
+            "it has waited {waiting.since} (limit {waiting.timeout})",
         ),
     ),
 )

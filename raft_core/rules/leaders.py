@@ -146,7 +146,7 @@ DISK_LOST: Final = (
     "{refused.follower} has lost its disk. In that case, remove {refused.follower} and add it again"
 )
 MATCH_DENIED: Final = (
-    "right after matchIndex, because the follower has acknowledged everything up to there. Either this refusal is "
+    "right after matchIndex, because the follower has acknowledged everything up to that index. Either this refusal is "
     "late, or the follower has lost its disk. In that case, remove it and add it again"
 )
 
@@ -202,7 +202,7 @@ HEARTBEAT_AFTER: Final = Choice[Node, ServerId, int](
     ("node", "peer"),
     "5.3",
     lambda node, peer: known_next(node, peer) - 1,
-    "{value}, the last entry sent: if something was lost, the follower will say so",
+    "{value}, the last entry sent: if something was lost, the follower will report it",
 )
 
 SENDS_HEARTBEAT_FIRST: Final = Judgement[Node, ServerId](
@@ -247,12 +247,12 @@ OUTCOME_WITHOUT_OFFICE: Final = Choice[Node, Command, str](
 
 MATCH_INDEX: Final = Choice[Node, AppendEntriesReply, int](
     "match_index",
-    "How far does the follower's log match?",
+    "How much of the follower's log matches?",
     "Rules for leaders, Figure 2",
     ("node", "reply"),
     "5.3",
     lambda node, reply: max(known_match(node, reply.source), reply.match_index),
-    "{value}: the reply vouches for {reply.match_index}, and entries that matched before still match",
+    "{value}: the reply acknowledges index {reply.match_index}, and entries that matched before still match",
 )
 
 MATCH_INDEX_WHEN_SENT: Final = Choice[Node, AppendEntries, int](
@@ -282,7 +282,7 @@ NEXT_INDEX_AFTER_SUCCESS: Final = Choice[Node, AppendEntriesReply, int](
     ("node", "reply"),
     "5.3",
     lambda node, reply: max(known_next(node, reply.source), known_match(node, reply.source) + 1),
-    "entry {value}: after what was sent, and never at or before matchIndex",
+    "entry {value}: it follows the last entry sent, and is always above matchIndex",
 )
 
 NEXT_INDEX_AFTER_CONFLICT: Final = Choice[Node, AppendEntriesReply, int](

@@ -191,7 +191,7 @@ MAY_CHANGE_MEMBERSHIP: Final = Judgement[Node, Change](
             "Have new voters caught up?",
             _is_caught_up,
             "its matchIndex has reached commitIndex {node.commit_index}; the dissertation counts rounds instead",
-            "its matchIndex is below the leader's commitIndex {node.commit_index}: as a voter it would hold up commits",
+            "its matchIndex is below the leader's commitIndex {node.commit_index}: as a voter it would delay commits",
             instead=(
                 (_skips_catching_up, "not checked: they count right away; in the dissertation they catch up first"),
             ),
@@ -234,7 +234,7 @@ LEAVES_OFFICE: Final = Judgement[Node, Placed](
         Clause(
             "removed",
             "6",
-            "Is it out of the configuration?",
+            "Has it been removed from the configuration?",
             lambda node, placed: not placed.configuration.is_voter(node.id),
             "the configuration is {placed.configuration.words}",
             "the configuration is {placed.configuration.words}",
@@ -245,8 +245,8 @@ LEAVES_OFFICE: Final = Judgement[Node, Placed](
             "Is that configuration committed?",
             lambda node, placed: placed.index <= node.commit_index,
             "its index {placed.index} ≤ commitIndex {node.commit_index}",
-            "its index {placed.index} > commitIndex {node.commit_index}: until it's committed, it may be the only "
-            "server that can lead",
+            "its index {placed.index} > commitIndex {node.commit_index}: until that commits, this server may be the "
+            "only possible leader",
         ),
     ),
 )

@@ -60,7 +60,7 @@ HEARS_CANDIDATE: Final = Judgement[Node, Approach](
         Clause(
             "leader_gone",
             "diss. 4.2.3",
-            "Is its leader gone, or does the leader itself want the election?",
+            "Is its leader gone, or did the leader itself request the election?",
             lambda node, approach: approach.is_leader_gone or approach.is_disruption_wanted,
             "no leader contact for {approach.silence}, and the minimum election timeout is {approach.timeout}",
             "it heard from its leader {approach.silence} ago, and the minimum election timeout is {approach.timeout}",
@@ -84,7 +84,7 @@ ANSWERS_PRE_VOTE: Final = Judgement[Node, PreVote](
             "5.1",
             "Must the sender learn about a newer term, if there is one?",
             lambda node, request: True,
-            "{node.name} is in term {node.current_term} and says so",
+            "{node.name} is in term {node.current_term} and replies with that term",
             "{node.name} stays silent",
         ),
     ),
@@ -148,10 +148,10 @@ COUNTS_PRE_VOTE: Final = Judgement[Node, PreVoteReply](
         Clause(
             "same_term",
             "5.1",
-            "Is it about the term of its next election?",
+            "Is it for the term of this server's next election?",
             lambda node, reply: reply.term == node.current_term + 1,
-            "it's about term {reply.term}, the next one",
-            "it says term {reply.term}; {node.name} is in {node.current_term}",
+            "it's for term {reply.term}, the next one",
+            "it's for term {reply.term}; {node.name} is in {node.current_term}",
             instead=(
                 (
                     lambda node, reply, same: not same and not reply.vote_granted,

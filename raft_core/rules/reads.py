@@ -65,7 +65,7 @@ def _own_term_committed(node: Node, read: Read) -> bool:
 
 KNOWS_COMMIT_INDEX: Final = Judgement[Node, Read](
     "knows_commit_index",
-    "Does {node.name} know how far the log is committed?",
+    "Does {node.name} know how much of the log is committed?",
     "dissertation 6.4",
     ("node", "read"),
     (
@@ -94,7 +94,7 @@ READ_ROUND: Final = Choice[Node, None, int](
     ("node", "_"),
     "diss. 6.4",
     lambda node, _: node.role.round + 1 if isinstance(node.role, Leader) else 0,
-    "a new one, number {value}: a reply to an earlier round says nothing about the present",
+    "a new one, number {value}: a reply to an earlier round doesn't prove that it's still the leader",
 )
 
 COUNTS_FOR_READ: Final = Judgement[Node, Acknowledgement](

@@ -53,7 +53,7 @@ MAY_GRANT_VOTE: Final = Judgement[Node, RequestVote](
             "Is the term current?",
             lambda node, request: request.term >= node.current_term,
             "{request.term} ≥ {node.current_term}",
-            "{request.term} < {node.current_term}: the candidate's term has passed",
+            "{request.term} < {node.current_term}: the candidate's term is out of date",
             objection=old_term,
         ),
         Clause(

@@ -33,7 +33,7 @@ SNAPSHOT_DUE: Final = Judgement[Node, int](
 
 SNAPSHOT_INDEX: Final = Choice[Node, None, int](
     "snapshot_index",
-    "How far does {node.name}'s snapshot go?",
+    "How much of the log does {node.name}'s snapshot cover?",
     "dissertation 5.1",
     ("node", "_"),
     "7",
@@ -80,7 +80,7 @@ ACCEPTS_CHUNK: Final = Judgement[Node, InstallSnapshot](
             "Does it belong to the snapshot that is being received?",
             lambda node, request: request.offset == 0 or _is_of_same(node, request),
             "the snapshot up to {request.last_included_index}, from term {request.last_included_term}",
-            "it stored a chunk of a different snapshot; this one ends at {request.last_included_index}",
+            "the stored chunk is from a different snapshot; this snapshot ends at {request.last_included_index}",
             instead=(
                 (
                     lambda node, request, same: not same and node.receiving is None,
@@ -94,7 +94,7 @@ ACCEPTS_CHUNK: Final = Judgement[Node, InstallSnapshot](
             "Does it begin where the last one ended?",
             lambda node, request: request.offset == _stored(node, request),
             "at offset {request.offset}",
-            "it begins at offset {request.offset}; something is missing, or it was already stored",
+            "it begins at offset {request.offset}; an earlier chunk is missing, or this one was already stored",
         ),
     ),
 )
@@ -134,7 +134,7 @@ RETAINS_ENTRIES: Final = Judgement[Node, InstallSnapshot](
             "7",
             "Does the log hold the snapshot's last entry?",
             lambda node, request: node.log.term_at(request.last_included_index) == request.last_included_term,
-            "index {request.last_included_index} has term {request.last_included_term} in both, so the rest stays",
+            "index {request.last_included_index} has term {request.last_included_term} in both, so the rest is kept",
             "it lacks index {request.last_included_index} from term {request.last_included_term}, so the log is "
             "discarded",
         ),
@@ -163,7 +163,7 @@ LEAVES_SNAPSHOT_MODE: Final = Judgement[Node, InstallSnapshotReply](
             "Does the follower hold the snapshot?",
             lambda node, reply: reply.installed,
             "everything up to {reply.last_included_index}",
-            "it wants the chunk at offset {reply.next_offset}",
+            "it's asking for the chunk at offset {reply.next_offset}",
         ),
     ),
 )

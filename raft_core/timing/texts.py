@@ -6,7 +6,7 @@ from raft_core.phrase import Text, Texts
 class Sweeps(Texts):
     """The names of subjects, and the events at the borders between bands."""
 
-    not_movable = Text("Only an action can be moved, such as a crash, a cut or a request. A change of rules can't.")
+    not_movable = Text("Only an action can be moved, such as a crash, a cut or a request. A rule change can't.")
     request = Text("the request to {request}")
     election = Text("the election for term {term}")
     change = Text("the change to the configuration {members}")

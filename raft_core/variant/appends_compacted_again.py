@@ -26,7 +26,7 @@ def _change(rules: Rules) -> Rules:
         merged_log=choosing(
             rules.merged_log,
             _pick,
-            "it stays up to {value.keep}, and any entries that aren't in the log are appended",
+            "it's kept up to {value.keep}, and any entries that aren't in the log are appended",
         ),
     )
 

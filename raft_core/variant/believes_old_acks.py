@@ -17,9 +17,9 @@ VARIANT: Final = Variant(
     ids=("L-11",),
     title="Counts AppendEntries replies from an earlier term",
     story=(
-        "A server becomes leader a second time, and now has different entries at the same indexes. A delayed reply "
-        "from its earlier term raises matchIndex. The leader then commits entries that the follower has never "
-        "received."
+        "A server becomes leader a second time, and now has different entries at the same indexes. It raises "
+        "matchIndex on a delayed reply from its earlier term. The leader then commits entries that the follower has "
+        "never received."
     ),
     citation="5.1",
     violates=("commit_backing",),

@@ -17,7 +17,7 @@ VARIANT: Final = Variant(
     ids=("R-03",),
     title="Confirms a read with replies to earlier heartbeats",
     story=(
-        "Before it answers a read, a leader must hear from a majority that it's still the leader. This one counts "
+        "Before it answers a read, a leader must hear from a majority that it's still the leader. This leader counts "
         "replies to heartbeats that it sent before the read arrived. Another leader may have committed a write since "
         "then, so the read returns a stale value."
     ),

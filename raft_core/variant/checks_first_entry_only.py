@@ -24,7 +24,7 @@ def _change(rules: Rules) -> Rules:
         merged_log=choosing(
             rules.merged_log,
             _by_the_first,
-            "it stays up to {value.keep}; only the first of the new entries was compared",
+            "it's kept up to {value.keep}; only the first of the new entries was compared",
         ),
     )
 
@@ -36,7 +36,7 @@ VARIANT: Final = Variant(
     story=(
         "If the first entry of an AppendEntries matches its log, the follower assumes that the others match too. It "
         "keeps a conflicting second entry and appends the leader's later entries after it. If the first entry is "
-        "already in its snapshot, it appends all of them again."
+        "already in its snapshot, it appends all the entries again."
     ),
     citation="5.3",
     violates=("log_matching", "state_machine_safety"),

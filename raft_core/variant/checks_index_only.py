@@ -18,7 +18,7 @@ VARIANT: Final = Variant(
     title="Checks prevLogIndex but not prevLogTerm",
     story=(
         "The follower accepts AppendEntries whenever it has some entry at prevLogIndex, even one from another term. It "
-        "appends the new entries after that entry. Two logs then share an entry, but differ before it."
+        "appends the new entries after that entry. Two logs then share an entry but differ at an earlier index."
     ),
     citation="5.3",
     violates=("log_matching",),

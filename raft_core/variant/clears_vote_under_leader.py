@@ -19,7 +19,7 @@ def _change(rules: Rules) -> Rules:
     return replace(
         rules,
         vote_under_leader=choosing(
-            rules.vote_under_leader, _nobody, "it's free again, in the middle of term {node.current_term}"
+            rules.vote_under_leader, _nobody, "it's cleared in the middle of term {node.current_term}"
         ),
     )
 
@@ -29,9 +29,9 @@ VARIANT: Final = Variant(
     ids=("E-14",),
     title="Clears votedFor when it hears from the leader",
     story=(
-        "The election is over, so the vote seems unnecessary. But a delayed RequestVote from the same term can still "
-        "arrive. The follower then votes again and can elect a second leader in that term. Seen in CCF in 2026 (pull "
-        "request 8094)."
+        "The election is over, so votedFor no longer seems to be needed. But a delayed RequestVote from the same term "
+        "can still arrive. The follower then votes again and can help elect a second leader in that term. Seen in CCF "
+        "in 2026 (pull request 8094)."
     ),
     citation="5.2",
     violates=("one_vote_per_term", "election_safety"),

@@ -31,8 +31,8 @@ VARIANT: Final = Variant(
     title="Lowers commitIndex when leaderCommit is lower",
     story=(
         "A follower must only ever raise its commitIndex. A delayed AppendEntries, or one from a new leader, can have "
-        "a lower leaderCommit. This follower copies it, so committed entries count as uncommitted again. The model "
-        "checker SandTable found this in PySyncObj (issue 166)."
+        "a lower leaderCommit. This follower copies that value, so it treats committed entries as uncommitted again. "
+        "The model checker SandTable found this in PySyncObj (issue 166)."
     ),
     citation="5.3",
     violates=("monotonic_commit",),

@@ -27,8 +27,8 @@ VARIANT: Final = Variant(
     title="Commits an entry as soon as the leader has it",
     story=(
         "The leader answers the client first, and copies the entry afterward, as asynchronous replication does. If the "
-        "copies never arrive, the next leader lacks a write that the client was told was stored. Cutting a link "
-        "destroys the messages on it, but messages that a server sent before a crash still arrive."
+        "copies never arrive, the next leader lacks a write that was acknowledged to the client. Cutting a link drops "
+        "the messages in flight on it, but messages that a server sent before a crash still arrive."
     ),
     citation="5.3",
     violates=("commit_backing", "leader_completeness"),

@@ -30,9 +30,9 @@ VARIANT: Final = Variant(
     ids=("C-11",),
     title="Commits its own entries after the last new entry",
     story=(
-        "A follower must set commitIndex to min(leaderCommit, index of last new entry). This one uses the last index "
-        "of its own log instead. Its entries after the last new entry may come from an earlier leader, and it applies "
-        "them in place of the committed ones."
+        "A follower must set commitIndex to min(leaderCommit, index of last new entry). This follower uses the last "
+        "index of its own log instead. Its later entries may come from an earlier leader, and it applies those "
+        "instead of the committed ones."
     ),
     citation="5.3",
     violates=("state_machine_safety",),

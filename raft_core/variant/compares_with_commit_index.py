@@ -41,7 +41,7 @@ VARIANT: Final = Variant(
     title="Compares the candidate's log only up to commitIndex",
     story=(
         "The voter must compare the candidate's log with its whole log, not only with the entries up to its "
-        "commitIndex. A follower finds out only later that an entry is committed. Until then, this one votes for a "
+        "commitIndex. A follower finds out only later that an entry is committed. Until then, this voter accepts a "
         "candidate that lacks the entry."
     ),
     citation="5.4.1",

@@ -19,7 +19,7 @@ def _change(rules: Rules) -> Rules:
         own_match_index=choosing(
             rules.own_match_index,
             _whole_log,
-            "up to {value}, all of its log; its disk has it up to {node.durable_index}",
+            "up to {value}, its whole log; it's on disk only up to {node.durable_index}",
         ),
     )
 
@@ -29,9 +29,9 @@ VARIANT: Final = Variant(
     ids=("C-07",),
     title="Counts its own copy of an entry before it is on disk",
     story=(
-        "A leader may write an entry to disk while it replicates it, but must not count itself toward the majority "
-        "until the write is done. Otherwise it commits an entry that is on too few disks, and a crash can lose it. "
-        "Seen in d-engine (pull request 447)."
+        "A leader may write an entry to disk while replicating it, but must not count itself toward the majority until "
+        "the write is done. Otherwise it commits an entry that is on too few disks, and a crash can lose it. Seen in "
+        "d-engine (pull request 447)."
     ),
     citation="diss. 10.2.1",
     violates=("commit_backing", "leader_completeness"),

@@ -18,8 +18,8 @@ VARIANT: Final = Variant(
     title="Counts a duplicated vote twice",
     story=(
         "The network can deliver a reply twice. This candidate counts replies instead of voters, so it can win without "
-        "a majority. The fault needs at least four servers: with three, one vote besides its own is already a "
-        "majority."
+        "a majority. The bug only shows up with at least four servers: with three, one vote besides its own is "
+        "already a majority."
     ),
     citation="5.2",
     violates=("election_safety",),

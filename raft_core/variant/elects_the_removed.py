@@ -27,9 +27,9 @@ VARIANT: Final = Variant(
     ids=("E-20",),
     title="Counts its own vote after it was removed",
     story=(
-        "A removed server may start elections until its removal is committed, but its own vote doesn't count. This one "
-        "never stops, and it counts its own vote. So it can become leader with one vote fewer than a majority of the "
-        "voters."
+        "A removed server may start elections until its removal is committed, but its own vote doesn't count. This "
+        "server keeps starting elections and counts its own vote. So it can become leader with one vote fewer than a "
+        "majority of the voters."
     ),
     citation="diss. 4.2.2",
     violates=("configuration", "election_safety"),

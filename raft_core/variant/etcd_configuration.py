@@ -28,8 +28,8 @@ VARIANT: Final = Variant(
     ids=("M-04",),
     title="Uses a new configuration only once it is committed",
     story=(
-        "A server must use a configuration as soon as it is in its log. This one waits for the commit, so it counts "
-        "the old voters for later entries. After a restart, its commitIndex is lost, and it returns to an old "
+        "A server must use a configuration as soon as the entry is in its log. This server waits for the commit, so it "
+        "counts the old voters for later entries. After a restart, its commitIndex is lost, and it reverts to an old "
         "configuration. etcd waits too, but adds three safeguards: it saves commitIndex, doesn't start a change until "
         "the last one is applied, and doesn't start an election until committed changes are applied."
     ),

@@ -24,7 +24,7 @@ VARIANT: Final = Variant(
     title="Answers reads as a follower without asking the leader",
     story=(
         "The follower answers from its own commitIndex. It may be behind without knowing it, and then returns a stale "
-        "value. It must ask the leader for a read index and apply its log up to that index first."
+        "value. It should first get a read index from the leader and apply its own log up to that index."
     ),
     citation="diss. 6.4",
     violates=("linearizability",),

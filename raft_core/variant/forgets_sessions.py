@@ -18,7 +18,7 @@ VARIANT: Final = Variant(
     title="Executes a retried command twice",
     story=(
         "A command reaches the followers, but the leader fails before it replies, so the client sends it again. The "
-        "state machine must recognize the retry by the client's serial number. This one doesn't check it and executes "
+        "state machine must recognize the retry by the client's serial number. This one skips that check and executes "
         "the command a second time."
     ),
     citation="8",

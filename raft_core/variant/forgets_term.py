@@ -29,7 +29,7 @@ VARIANT: Final = Variant(
     title="Forgets its term in a crash",
     story=(
         "currentTerm isn't saved to disk, so the server restarts in term 0 with no vote. It can then vote again in "
-        "terms in which it has already voted. PySyncObj up to 0.3.15 saved its log, but not its term."
+        "terms where it has already voted. PySyncObj up to 0.3.15 saved its log, but not its term."
     ),
     citation="Figure 2",
     violates=("monotonic_term", "election_safety"),

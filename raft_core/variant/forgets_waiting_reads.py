@@ -42,7 +42,7 @@ VARIANT: Final = Variant(
     title="Does not release a waiting read when the quorum shrinks",
     story=(
         "A read waits for a reply from a voter that is down. Once that voter is removed, the leader alone is a "
-        "majority. But it checks its waiting reads only when a reply arrives, and none ever does."
+        "majority. But it checks its waiting reads only when a reply arrives, and no reply ever comes."
     ),
     citation="diss. 6.4",
     violates=("liveness",),

@@ -26,7 +26,7 @@ def _change(rules: Rules) -> Rules:
         "Does it notice the newer term?",
         _reads_term,
         "{message.term} > {node.current_term}",
-        "{node.name} leads and ignores term {message.term} in a reply",
+        "{node.name} is the leader and ignores term {message.term} in a reply",
     )
     return replace(
         rules,

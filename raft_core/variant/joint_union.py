@@ -25,8 +25,8 @@ VARIANT: Final = Variant(
     title="Uses one majority instead of two in joint consensus",
     story=(
         "Joint consensus needs a majority of the old voters and a majority of the new voters. This server counts all "
-        "of them together. Four of six may include only one of the three old voters, and the other two can still elect "
-        "their own leader."
+        "of them together. A majority of four out of six may include just one of the three old voters. The other two "
+        "can still elect their own leader."
     ),
     citation="6",
     violates=("configuration", "election_safety"),

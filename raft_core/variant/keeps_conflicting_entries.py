@@ -22,7 +22,7 @@ def _change(rules: Rules) -> Rules:
         merged_log=choosing(
             rules.merged_log,
             _append_the_rest,
-            "all of it stays, and only what goes beyond {node.log.last_index} is appended",
+            "it's all kept, and only entries after {node.log.last_index} are appended",
         ),
     )
 

@@ -29,8 +29,8 @@ VARIANT: Final = Variant(
     title="Keeps using a configuration whose entry was deleted",
     story=(
         "A server uses the latest configuration in its log, committed or not. If a new leader overwrites that entry, "
-        "the server must return to the previous configuration. This one doesn't, so it counts majorities among the "
-        "wrong voters."
+        "the server must revert to the previous configuration. This one doesn't, so it uses the wrong voters to count "
+        "majorities."
     ),
     citation="diss. 4.1",
     violates=("configuration", "leader_completeness"),

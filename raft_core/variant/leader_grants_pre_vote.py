@@ -34,8 +34,9 @@ VARIANT: Final = Variant(
     ids=("V-11",),
     title="Grants a pre-vote while it is the leader",
     story=(
-        "A leader receives no heartbeats, so a check for recent ones doesn't make it refuse. In a cluster of three, "
-        "its pre-vote is all that a returning follower needs to depose it. Writes then wait for a needless election."
+        "A leader doesn't receive heartbeats, so it grants a pre-vote if it only checks for recent ones. In a cluster "
+        "of three, that pre-vote is all a returning follower needs to depose the leader. Writes then wait for an "
+        "unnecessary election."
     ),
     citation="diss. 9.6",
     violates=("liveness",),

@@ -24,8 +24,8 @@ VARIANT: Final = Variant(
     ids=("E-19",),
     title="Counts learners toward a majority",
     story=(
-        "A learner receives entries but has no vote. If it counts, the leader can commit an entry that no majority of "
-        "the voters has, and the next leader may lack that entry. hashicorp/raft tests for this "
+        "A learner receives entries but has no vote. A leader that counts learners can commit an entry that isn't on a "
+        "majority of the voters, and the next leader may lack that entry. hashicorp/raft tests for this "
         "(TestCommitment_match_nonVoting)."
     ),
     citation="diss. 4.2.1",

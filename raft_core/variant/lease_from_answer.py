@@ -24,8 +24,8 @@ VARIANT: Final = Variant(
     title="Starts its lease when the heartbeat replies arrive",
     story=(
         "A lease must start when the leader sends the heartbeat, because followers reset their election timers when "
-        "they receive it. If the replies are slow, this lease outlasts those timers. The followers can elect a new "
-        "leader while the old one still answers reads."
+        "the heartbeat arrives. If the replies are slow, this lease outlasts those timers. The followers can elect a "
+        "new leader while the old one still answers reads."
     ),
     citation="diss. 6.4.1",
     violates=("linearizability", "lease_exclusion"),

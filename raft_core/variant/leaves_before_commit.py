@@ -36,9 +36,9 @@ VARIANT: Final = Variant(
     ids=("M-07",),
     title="Steps down before its own removal is committed",
     story=(
-        "In a cluster of two, the leader removes itself and steps down before the other server has that entry. It "
-        "never starts another election. The other server needs the old leader's vote, but is refused because its own "
-        "log is shorter. So nobody can be elected (Figure 4.6 of the dissertation)."
+        "In a cluster of two, the leader removes itself and steps down before the other server has that entry. The old "
+        "leader never starts another election. The other server needs its vote, but is refused for having a shorter "
+        "log. So nobody can be elected (Figure 4.6 of the dissertation)."
     ),
     citation="diss. 4.2.2",
     violates=("liveness",),

@@ -17,8 +17,8 @@ VARIANT: Final = Variant(
     ids=("M-09",),
     title="Appends C_new before C_old,new is committed",
     story=(
-        "A server uses C_new as soon as it is in its log. Until C_old,new is committed, a majority of the old voters "
-        "may still use C_old. The old and the new voters can then each elect a leader in the same term."
+        "A server uses C_new as soon as that entry is in its log. Until C_old,new is committed, a majority of the old "
+        "voters may still use C_old. The old and the new voters can then each elect a leader in the same term."
     ),
     citation="6",
     violates=("configuration", "election_safety"),

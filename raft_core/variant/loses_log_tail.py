@@ -31,8 +31,8 @@ VARIANT: Final = Variant(
     ids=("C-09",),
     title="Loses its last log entry in a restart",
     story=(
-        "On restart, the server discards its last entry as if it were half written, although it has saved and "
-        "acknowledged it. If the servers that store a committed entry each restart once, that entry is lost."
+        "On restart, the server discards its last entry as if it were half written, even though the entry was saved "
+        "and acknowledged. If the servers that store a committed entry each restart once, that entry is lost."
     ),
     citation="Figure 2",
     violates=("leader_completeness",),

@@ -15,7 +15,7 @@ def _as_answered(node: Node, reply: AppendEntriesReply) -> int:
 
 
 def _change(rules: Rules) -> Rules:
-    return replace(rules, match_index=choosing(rules.match_index, _as_answered, "{value}: what this reply vouches for"))
+    return replace(rules, match_index=choosing(rules.match_index, _as_answered, "{value}: the index in this reply"))
 
 
 VARIANT: Final = Variant(

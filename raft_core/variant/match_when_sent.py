@@ -19,7 +19,7 @@ def _change(rules: Rules) -> Rules:
     return replace(
         rules,
         match_index_when_sent=choosing(
-            rules.match_index_when_sent, _what_is_sent, "matchIndex becomes {value}: it's on its way, after all"
+            rules.match_index_when_sent, _what_is_sent, "matchIndex becomes {value}: the entries are assumed to arrive"
         ),
     )
 
@@ -30,7 +30,7 @@ VARIANT: Final = Variant(
     title="Raises matchIndex as soon as it sends entries",
     story=(
         "The leader doesn't wait for the followers' replies. If its AppendEntries are lost, it commits an entry that "
-        "only it has, and answers the client. The other servers can then elect a leader that lacks the entry."
+        "no other server has, and answers the client. The other servers can then elect a leader that lacks the entry."
     ),
     citation="5.3",
     violates=("commit_backing", "leader_completeness"),

@@ -17,8 +17,8 @@ VARIANT: Final = Variant(
     ids=("S-m6",),
     title="Mixes the chunks of two snapshots",
     story=(
-        "The follower stores each InstallSnapshot chunk without checking its snapshot or its offset. If a chunk is "
-        "delayed, or the leader takes a new snapshot, the follower installs a state that no server ever had."
+        "The follower stores each InstallSnapshot chunk without checking its offset or which snapshot it's from. If a "
+        "chunk is delayed, or the leader takes a new snapshot, the follower installs a state that no server ever had."
     ),
     citation="7",
     violates=("snapshot",),

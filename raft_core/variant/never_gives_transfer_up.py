@@ -30,8 +30,8 @@ VARIANT: Final = Variant(
     title="Never aborts a leadership transfer",
     story=(
         "A leader accepts no commands during a transfer. If the target is unreachable, the leader must abort the "
-        "transfer after about an election timeout. This one waits forever, so the cluster has a leader but accepts no "
-        "writes."
+        "transfer after about an election timeout. This leader waits forever, so the cluster has a leader but accepts "
+        "no writes."
     ),
     citation="diss. 3.10",
     violates=("liveness",),

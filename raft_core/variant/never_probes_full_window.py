@@ -26,9 +26,9 @@ VARIANT: Final = Variant(
     ids=("V-09",),
     title="Never resends entries when all in flight are lost",
     story=(
-        "A leader limits how many AppendEntries may wait for a reply. If all of them are lost, a rejected heartbeat "
-        "must reveal it. This leader's heartbeats use matchIndex as prevLogIndex, so they succeed, and it waits "
-        "forever. etcd uses the last index that it sent (pull request 14633)."
+        "A leader limits how many AppendEntries can be in flight. If all of them are lost, it only finds out when a "
+        "heartbeat is rejected. This leader's heartbeats use matchIndex as prevLogIndex, so they succeed, and it "
+        "waits forever. etcd uses the last index that it sent (pull request 14633)."
     ),
     citation="5.3",
     violates=("liveness",),

@@ -18,7 +18,7 @@ def _change(rules: Rules) -> Rules:
     return replace(
         rules,
         next_index_after_success=choosing(
-            rules.next_index_after_success, _after_the_answer, "entry {value}: the next one after this reply"
+            rules.next_index_after_success, _after_the_answer, "entry {value}: the one after the index in this reply"
         ),
     )
 

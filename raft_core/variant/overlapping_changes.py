@@ -18,8 +18,8 @@ VARIANT: Final = Variant(
     title="Starts a membership change before the last one commits",
     story=(
         "Adding one server at a time is safe, because the old and the new majorities overlap. With two changes in "
-        "progress, some servers may use three voters and others five. A majority of the three and a majority of the "
-        "five might not overlap, so each can elect a leader."
+        "progress, some servers may count three voters while others count five. A majority of the three and a "
+        "majority of the five might not overlap, so each can elect a leader."
     ),
     citation="diss. 4.1",
     violates=("configuration", "election_safety"),

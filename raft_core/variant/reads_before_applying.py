@@ -18,7 +18,7 @@ VARIANT: Final = Variant(
     title="Answers a read before it has applied up to the read index",
     story=(
         "The read index is the leader's commitIndex when the read arrives. A server must wait until lastApplied "
-        "reaches it. This one doesn't, so a follower that is behind returns a stale value."
+        "reaches it. This server doesn't wait, so a follower that is behind returns a stale value."
     ),
     citation="diss. 6.4",
     violates=("linearizability",),

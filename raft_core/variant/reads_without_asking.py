@@ -18,8 +18,8 @@ VARIANT: Final = Variant(
     title="Answers reads without confirming its leadership",
     story=(
         "Before it answers a read, a leader must exchange heartbeats with a majority. A leader that is cut off doesn't "
-        "know that it has been replaced, so this one returns stale values. Jepsen found this in etcd in 2014, and "
-        "d-engine had it too (issue 381)."
+        "know that it has been replaced, so without that check it returns stale values. Jepsen found this in etcd in "
+        "2014, and d-engine had it too (issue 381)."
     ),
     citation="diss. 6.4",
     violates=("linearizability",),

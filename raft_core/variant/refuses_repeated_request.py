@@ -39,9 +39,9 @@ VARIANT: Final = Variant(
     ids=("E-17",),
     title="Refuses the candidate it voted for",
     story=(
-        "A server may grant its vote if votedFor is null or candidateId. This one checks only for null. If its reply "
-        "is lost and the RequestVote arrives again, it refuses, and its vote is wasted. Reported for willemt/raft "
-        "(pull request 116); PySyncObj does it too."
+        "A server may grant its vote if votedFor is null or candidateId. This server checks only for null. If its "
+        "reply is lost and the RequestVote arrives again, it refuses, and its vote is wasted. Reported for "
+        "willemt/raft (pull request 116); PySyncObj does it too."
     ),
     citation="5.2",
     violates=("liveness",),

@@ -40,7 +40,7 @@ def _change(rules: Rules) -> Rules:
                 instead=(
                     (
                         lambda node, request, known: request.term < node.current_term,
-                        "{request.term} < {node.current_term}: the candidate's term has passed",
+                        "{request.term} < {node.current_term}: the candidate's term is out of date",
                     ),
                     (
                         lambda node, request, known: not node.configuration.members,

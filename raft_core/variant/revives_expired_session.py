@@ -32,7 +32,7 @@ VARIANT: Final = Variant(
     title="Accepts a retry from an expired client session",
     story=(
         "Here, sessions expire after three entries. A server must then reject the client's retry, because it can no "
-        "longer tell whether it has executed the command. This one starts a new session and executes the command "
+        "longer tell whether it has executed the command. This server starts a new session and executes the command "
         "twice."
     ),
     citation="diss. 6.3",

@@ -32,9 +32,9 @@ VARIANT: Final = Variant(
     ids=("E-23",),
     title="Saves votedFor and currentTerm in separate writes",
     story=(
-        "The two must reach the disk in one write. This server saves its new vote first. If it crashes before it saves "
-        "the new term, it restarts in the old term with the wrong votedFor, and can vote there again. willemt/raft "
-        "requires one atomic write for this reason (pull request 47)."
+        "The term and the vote must reach the disk in one write. This server saves its new vote first. If it crashes "
+        "before it saves the new term, it restarts in the old term with the wrong votedFor, and can vote in that term "
+        "again. willemt/raft requires one atomic write for this reason (pull request 47)."
     ),
     citation="Figure 2",
     violates=("one_vote_per_term",),

@@ -30,8 +30,8 @@ VARIANT: Final = Variant(
     title="Does not reply to AppendEntries from an earlier term",
     story=(
         "A server rejoins with a higher term. The others have a leader, so they ignore its vote requests. Only its "
-        "reply to AppendEntries would tell that leader about the higher term. Without it, the server never follows a "
-        "leader again. etcd fixed this in pull request 5468."
+        "reply to AppendEntries would tell that leader about the higher term. Without that reply, the server never "
+        "follows a leader again. etcd fixed this in pull request 5468."
     ),
     citation="5.1",
     violates=("liveness",),

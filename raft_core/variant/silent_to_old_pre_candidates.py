@@ -29,7 +29,7 @@ VARIANT: Final = Variant(
     ids=("V-03",),
     title="Does not reply to a pre-vote request from an earlier term",
     story=(
-        "A rejection would tell the sender the current term. Without it, a server that is behind keeps asking for "
+        "A rejection would tell the sender the current term. Without one, a server that is behind keeps asking for "
         "pre-votes in an old term. If only that server can win, nobody is elected (etcd issues 8243 and 8501, "
         "canonical/raft issue 279)."
     ),

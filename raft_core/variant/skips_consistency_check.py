@@ -18,8 +18,8 @@ VARIANT: Final = Variant(
     title="Ignores prevLogIndex and prevLogTerm",
     story=(
         "A follower must reject AppendEntries unless its log has an entry at prevLogIndex whose term is prevLogTerm. "
-        "This one skips that consistency check. It appends new entries even if earlier ones are missing, or come from "
-        "another leader."
+        "This follower skips that consistency check. It appends new entries even if earlier ones are missing, or come "
+        "from another leader."
     ),
     citation="5.3",
     violates=("log_matching",),

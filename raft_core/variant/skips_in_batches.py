@@ -28,7 +28,7 @@ VARIANT: Final = Variant(
     title="Applies only the last of several newly committed entries",
     story=(
         "A server must apply every entry, in order. When commitIndex advances by more than one, this server sets "
-        "lastApplied to commitIndex and skips the entries in between. Its state machine then differs from the others."
+        "lastApplied to commitIndex and skips the entries in between. Its state machine then diverges from the others."
     ),
     citation="5.3",
     violates=("apply_order",),

@@ -29,9 +29,9 @@ VARIANT: Final = Variant(
     ids=("S-m1",),
     title="Deletes its whole log whenever it installs a snapshot",
     story=(
-        "If the log contains the snapshot's last entry, the follower must keep the entries after it. It may have "
-        "acknowledged them, and the leader may have committed them on that basis. Camunda lost entries this way (issue "
-        "6092)."
+        "If the log contains the snapshot's last entry, the follower must keep the entries after it. The follower may "
+        "have acknowledged them, and the leader may have committed them on that basis. Camunda lost entries this way "
+        "(issue 6092)."
     ),
     citation="7",
     violates=("commit_backing", "leader_completeness"),

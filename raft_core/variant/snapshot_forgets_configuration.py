@@ -30,8 +30,8 @@ VARIANT: Final = Variant(
     ids=("S-m3",),
     title="Leaves the latest configuration out of its snapshot",
     story=(
-        "A snapshot replaces the log's configuration entries, so it must contain the latest of them. Otherwise a "
-        "server that loads the snapshot returns to the initial configuration, and counts the wrong voters (RATIS-1128; "
+        "A snapshot replaces the log's configuration entries, so it must contain the latest configuration. Otherwise a "
+        "server that loads the snapshot reverts to the initial configuration and counts the wrong voters (RATIS-1128; "
         "swarmkit, pull request 238)."
     ),
     citation="7",

@@ -18,7 +18,8 @@ VARIANT: Final = Variant(
     title="Keeps a log that conflicts with an installed snapshot",
     story=(
         "If the follower's entry at the snapshot's last index has a different term, the follower must discard its "
-        "whole log. This one keeps it. hashicorp/raft did so, and was sent the snapshot again and again (issue 697)."
+        "whole log. This one doesn't. In hashicorp/raft, this made the leader resend the snapshot repeatedly (issue "
+        "697)."
     ),
     citation="7",
     violates=("snapshot",),

@@ -27,9 +27,9 @@ VARIANT: Final = Variant(
     ids=("S-m5",),
     title="Replaces unapplied entries with a snapshot",
     story=(
-        "A snapshot contains the state machine, so it may replace the log only up to lastApplied. This one replaces "
-        "the whole log. The later commands are then in neither the log nor the state machine, and uncommitted entries "
-        "count as committed."
+        "A snapshot contains the state machine, so it may replace the log only up to lastApplied. This snapshot "
+        "replaces the whole log. The later commands are then in neither the log nor the state machine, and "
+        "uncommitted entries are treated as committed."
     ),
     citation="7",
     violates=("snapshot", "linearizability"),

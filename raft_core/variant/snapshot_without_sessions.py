@@ -30,8 +30,8 @@ VARIANT: Final = Variant(
     ids=("S-m5b",),
     title="Leaves the client sessions out of its snapshot",
     story=(
-        "A server needs the sessions to recognize a retried command. One that loads this snapshot executes a retry a "
-        "second time, while the other servers skip it."
+        "A server needs the client sessions to recognize a retried command. After loading this snapshot, it executes a "
+        "retried command again, while the other servers skip it."
     ),
     citation="8",
     violates=("snapshot", "exactly_once"),

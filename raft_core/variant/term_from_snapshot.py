@@ -28,8 +28,8 @@ VARIANT: Final = Variant(
     ids=("C-10",),
     title="Sets currentTerm to the term of an installed snapshot",
     story=(
-        "The snapshot's last entry may be from an earlier term, so currentTerm goes down. The server can then vote "
-        "again in a term in which it has already voted. The model checker SandTable found this in willemt/raft."
+        "The snapshot's last entry may be from an earlier term, so currentTerm decreases. The server can then vote "
+        "again in a term where it has already voted. The model checker SandTable found this in willemt/raft."
     ),
     citation="5.1",
     violates=("monotonic_term", "one_vote_per_term", "election_safety"),

@@ -30,9 +30,9 @@ VARIANT: Final = Variant(
     ids=("C-03",),
     title="Sets commitIndex to leaderCommit without checking its log",
     story=(
-        "A follower must set commitIndex to min(leaderCommit, index of last new entry). This one just copies "
-        "leaderCommit. If it is behind, it commits entries that it hasn't received, or old entries that conflict with "
-        "the leader's."
+        "A follower must set commitIndex to min(leaderCommit, index of last new entry). This follower just copies "
+        "leaderCommit. If its log is behind, it commits entries that it hasn't received, or old entries that conflict "
+        "with the leader's."
     ),
     citation="5.3",
     violates=("monotonic_commit",),

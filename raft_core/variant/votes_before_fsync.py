@@ -17,8 +17,8 @@ VARIANT: Final = Variant(
     ids=("E-08",),
     title="Sends its vote before votedFor is on disk",
     story=(
-        "If the server crashes after the reply and before the write, it restarts without its vote. It can then vote "
-        "for another candidate in the same term, and both can win. Seen in robustmq (pull request 2039)."
+        "If the server crashes after replying but before writing to disk, it restarts without its vote. It can then "
+        "vote for another candidate in the same term, and both can win. Seen in robustmq (pull request 2039)."
     ),
     citation="Figure 2",
     violates=("durability", "election_safety"),

@@ -41,8 +41,8 @@ VARIANT: Final = Variant(
     title="Refuses a shorter log even if its last term is higher",
     story=(
         "Length matters only when the last terms are equal. This voter always requires a log at least as long as its "
-        "own. A server with a long log from an old term and one with a short log from a newer term then refuse each "
-        "other in every election. hashicorp/raft had this bug (issue 94)."
+        "own. If one server has a long log from an old term and another has a short log from a newer term, they "
+        "refuse each other in every election. hashicorp/raft had this bug (issue 94)."
     ),
     citation="5.4.1",
     violates=("liveness",),

@@ -23,7 +23,7 @@ class Launches(Texts):
     platform_silent = Text("The platform's keys can't be fetched: {reason}.")
     token_expired = Text("This launch has expired.")
     token_from_the_future = Text(
-        "This launch is from the future. The clock of the platform or of this server is wrong."
+        "This launch has a timestamp in the future. Either the platform's clock or this server's is wrong."
     )
     bad_issuer = Text("This launch doesn't come from {name}.")
     bad_audience = Text("This launch is for another tool.")
@@ -35,7 +35,7 @@ class Launches(Texts):
     bad_message = Text("The lab doesn't support the message {message}.")
     unknown_deployment = Text("The deployment {deployment} of {name} isn't registered here.")
     bad_target = Text("The platform launched a different address than it announced.")
-    not_our_address = Text("The platform launches an address other than the lab's, which is {home}.")
+    not_our_address = Text("The platform is launching a different address than the lab's ({home}).")
     no_class_yet = Text("The lecture hasn't started yet. Click the link again once it starts.")
     teachers_only = Text("Only the course's staff can add links to it.")
     no_links_wanted = Text("Your platform doesn't accept tool links here.")
@@ -45,7 +45,7 @@ class Launches(Texts):
     homework_unavailable = Text("This homework is no longer available")
     homework_deleted = Text("The work for this link was deleted on {date}. Grades in the course are unchanged.")
     homework_long_past = Text(
-        "This link was due on {date}, and the server has no work for it. Grades in the course are unchanged."
+        "This link was due on {date}, and the server has no saved work for it. Grades in the course are unchanged."
     )
     ask_about_homework = Text("If you need to see your work or do it again, ask your instructor.")
     add_new_link = Text(

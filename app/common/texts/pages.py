@@ -21,7 +21,7 @@ class Pages(Texts):
         "Choose a lecture to present scenarios live, or homework for a lesson that students do on their own."
     )
     practice_quiz_or_project = Text(
-        "Choose a practice set for drills, a quiz to test them once, or a project to have them write Raft."
+        "Choose a practice set for drills, a quiz to test students once, or a project to have them write Raft."
     )
     teach = Text("Teach")
     write_your_raft = Text("Write your own Raft")
@@ -40,7 +40,7 @@ class Pages(Texts):
     practice = Text("Practice")
     practice_in_short = Text(
         "Find out whether you can do it yourself. Every problem is new, the simulator verifies its answer, and you can "
-        "watch what a mistake would have caused."
+        "watch the consequences of a mistake."
     )
     seen_is_not_mastered = Text("The lessons show you how Raft works. These are the skills you can practice.")
     mastery_rule = Text(
@@ -135,7 +135,7 @@ class Pages(Texts):
     log_begins = Text("How the log begins")
     how_to_read_log = Text("How should the lines of this log be read?")
     how_pattern_reads = Text(
-        "The suggested pattern reads the lines like this. The node must be the server that printed them."
+        "The suggested pattern reads the lines like this. The node must be the server that printed the line."
     )
     how_to_write_patterns = Text(
         "Write one regular expression per line. Each one extracts its named groups: node, term, role, vote, commit and "

@@ -37,14 +37,14 @@ class OwnRaftTexts(Texts):
         "runs only in this browser."
     )
     press_test = Text(
-        "Press Test or Ctrl+Enter. The first failure tells you what to write next and opens in the lab. As you step "
-        "through it, the debugger shows which lines ran and which variables changed."
+        "Press Test or Ctrl+Enter. The first failure opens in the lab and tells you what to write next. As you step "
+        "through the run, the debugger shows which lines ran and which variables changed."
     )
     use_protocol = Text(
-        "Read each stage's brief below for hints and the rules that the tests enforce. Handlers act through the "
-        "methods in protocol.py and may print."
+        "Read each stage's brief below for hints and the rules that the tests enforce. Handlers call the methods in "
+        "protocol.py and can print output."
     )
-    press_play = Text("Press Play to run your code as a live cluster, which you can cut and crash.")
+    press_play = Text("Press Play to run your code as a live cluster, where you can cut links and crash servers.")
     hand_in = Text(
         "When a run finishes, download its report. It contains your code, and you can hand it in for a course project."
     )

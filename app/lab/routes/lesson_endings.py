@@ -31,8 +31,8 @@ class FinishTexts(Texts):
 
     attack = Text("The explorer attacks these rules, live")
     no_proof = Text(
-        "A schedule is one run of three to five servers with its own faults. Any rule that no round covers comes from "
-        "Raft. Surviving is evidence, not proof: the next schedule could break your rules."
+        "A schedule is one run of three to five servers with its own faults. Raft's own rules fill in whatever the "
+        "rounds don't cover. Passing is evidence, not proof: the next schedule could break your rules."
     )
     figure_key = Text(
         "The paper's summary of Raft, in our words. The numbers show which rounds lead to each rule. A rule stays "

@@ -85,7 +85,7 @@ class Evidence(Texts):
     """Texts of the evidence under a verdict."""
 
     refused = Text("“{directive}” was refused: {reason}")
-    changed_rule = Text("{finding} The changed rule made an earlier decision: {headline}")
+    changed_rule = Text("{finding} The changed rule affected an earlier decision: {headline}")
     quiet = Text("{headline} No other message is in flight.")
     newer_value = Text("{key} had a newer value before the read began.")
     measured = Text("Decided by the metrics at {seconds} s.")

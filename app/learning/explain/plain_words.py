@@ -77,7 +77,7 @@ class PlainReasons(Texts):
     few_copies = Text("{server} knows of too few copies: {count}.")
     old_entry = Text("An entry from an older term isn't committed by counting its copies.")
     few_replies = Text("Too few servers have confirmed that {server} is still the leader: {count}.")
-    promised = Text("{server} has promised its leader not to vote yet.")
+    promised = Text("{server} promised its leader that it wouldn't vote yet.")
     few_votes = Text("{server} has too few votes: {count}.")
     unsaved = Text("{server} sends nothing until its disk write finishes.")
 

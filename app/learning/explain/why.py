@@ -54,7 +54,7 @@ class Reasons(Texts):
     election_due = Text("Its election timer has {seconds} s left.")
     on_its_way = Text("{message} from {source} is on its way.")
     waits_for_disk = Text("It's waiting for its disk.")
-    kept = Text("{server} has what was on its disk: currentTerm {term}, {vote}, and its log up to index {index}.")
+    kept = Text("{server} recovered its state from disk: currentTerm {term}, {vote}, and its log up to index {index}.")
     kept_nothing = Text("{server} found no term, vote or entry on its disk, and starts as a follower.")
     vote_for = Text("its vote for {candidate}")
     no_vote = Text("no vote")

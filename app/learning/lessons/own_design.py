@@ -45,11 +45,11 @@ class Clashes(Texts):
 
     read = Text(
         "A read waits until somebody writes. The new leader answers only after committing an entry from its own term, "
-        "and it doesn't have one."
+        "and there isn't one yet."
     )
     change = Text(
         "The failed server can't be removed until somebody writes. The new leader must first commit an entry from its "
-        "own term, and it doesn't have one."
+        "own term, and there isn't one yet."
     )
 
 

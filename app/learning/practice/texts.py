@@ -54,7 +54,7 @@ class Outcomes(Texts):
     """The six outcomes of docs/instructors/outcomes.md, addressed to the student."""
 
     title_1 = Text("Explain why consensus is needed")
-    summary_1 = Text("Why linearizable operations and automatic elections need it, and what no algorithm can promise.")
+    summary_1 = Text("Why linearizability and automatic elections need consensus, and what no algorithm can promise.")
     title_2 = Text("Trace a write")
     summary_2 = Text("From the client to the state machine, with every disk and every quorum along the way.")
     title_3 = Text("Apply the election restriction")

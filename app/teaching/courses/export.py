@@ -32,7 +32,7 @@ class ExportNotes(Texts):
     scores_left_out = Text("{title} is left out, although it has scores that count in the gradebook")
     dropped_left_out = Text("These students are left out, because they have dropped the course: {names}")
     open_quiz = Text("{title} is still open, so its scores are not final, and the platform may show them to students")
-    extended = Text("{title}: the file has no score for {names}, for whom the quiz is still open")
+    extended = Text("{title}: the file has no score for {names}, because the quiz is still open for them")
     scaled = Text("{title}: the scores are scaled from {possible} points to {maximum}")
     excused_in_moodle = Text(
         "{title}: the grade for {names} is empty, because Moodle can't import “excused”; mark it as “Excluded” there"

@@ -25,7 +25,7 @@ class CourseErrors(Texts):
     on_roster_already = Text("{identity} is already on the roster.")
     merge_needs_other = Text("Choose a different student who hasn't dropped the course.")
     merge_of_accounts = Text("These are two accounts on the learning platform, so they can't be merged here.")
-    merge_with_request = Text("One of the two has an open request. Approve or decline it first.")
+    merge_with_request = Text("One of the two students has an open request. Approve or decline it first.")
     merge_not_accepted = Text("A merge can't be undone, so it must be confirmed.")
     merge_of_two_people = Text("These entries may be two different people. Confirm that they're the same person.")
     merge_outdated = Text("New work has just arrived from this student. Try again.")
@@ -43,10 +43,10 @@ class CourseErrors(Texts):
     sign_on_needed = Text("Sign in with your university account, or open your personal link.")
     opens_on_platform = Text("Open this course from {platform}.")
     cannot_release = Text("Your university account identifies you, so the name can't be changed here.")
-    has_work = Text("Work was done under this name. Your instructor must agree to delete it and free the name.")
+    has_work = Text("Work was done under this name. Your instructor must approve deleting that work to free the name.")
     assignments_limit = Text("A course can have at most {count} assignments.")
-    unknown_option = Text("This kind of assignment has no setting {name}.")
-    bad_option = Text("The setting {name} has a value that isn't allowed.")
+    unknown_option = Text("This kind of assignment has no {name} setting.")
+    bad_option = Text("The {name} setting has a value that isn't allowed.")
     fixed_option = Text("The setting {name} can't be changed, because students may have already worked under it.")
     dates_out_of_order = Text("An assignment must open before it is due and before it closes.")
     above_maximum = Text("A score of {points} is above the maximum of {maximum}.")
@@ -63,20 +63,20 @@ class CourseErrors(Texts):
     link_not_valid = Text("This personal link isn't valid. Ask the course staff for a new one.")
     lecture_not_started = Text("This lecture hasn't started yet.")
     wrong_kind = Text("This kind of assignment doesn't accept this file.")
-    not_a_report = Text("This isn't a test report. The command orbital-raft test --json FILE writes one.")
+    not_a_report = Text("This isn't a test report. To create one, run orbital-raft test --json FILE.")
     source_too_large = Text("The source code may have at most {files} files and {size} KiB.")
     bad_source_path = Text("The file “{path}” can't be handed in. Give it a shorter and simpler name.")
     no_program = Text(
         "Nothing was handed in, because there is no program to run. Choose the folder with one of {files}."
     )
     no_main_file = Text(
-        "This was handed in, but it has none of {files}. Hand it in again with the starter's file names, or tell your "
-        "instructor how to run it."
+        "This was handed in, but it doesn't contain any of {files}. Hand it in again with the starter's file names, or "
+        "tell your instructor how to run it."
     )
     not_checked_scores = Text("This project takes the file that orbital-raft grade-projects writes.")
     other_hand_ins = Text("These scores aren't for this project's hand-ins.")
     uploads_limit = Text("You can upload at most {count} reports.")
-    not_gradescope_scores = Text("This isn't a Gradescope score file. It needs the column {column}.")
+    not_gradescope_scores = Text("This isn't a Gradescope score file. It needs the {column} column.")
     second_score = Text("Line {line} has a second, different score for {name}.")
     bad_score = Text("The score on line {line} isn't a number of points.")
 

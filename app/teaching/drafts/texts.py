@@ -86,7 +86,7 @@ class DraftErrors(Texts):
     has_problems = Text("This can't be published yet: {problem}")
     in_use = Text("The assignment {title} uses this lesson, so it can't be deleted.")
     cannot_open = Text("This can't be opened yet: {problem}")
-    not_a_draft = Text("A run can only be recorded into a lesson that was written in the form.")
+    not_a_draft = Text("A run can only be recorded into a lesson that was created with the lesson form.")
     too_many_actions = Text("This run has more than {count} actions. Record a shorter one.")
     not_an_archive = Text("This isn't a readable ZIP file.")
     too_large = Text("A lesson can have at most {files} files, with {size} KiB in total.")

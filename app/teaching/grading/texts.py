@@ -69,7 +69,7 @@ class Grades(Texts):
     not_in_gradebook = Text(
         "{student} is not in the gradebook, or shares a name with another student; a roster can say who this is"
     )
-    new_column = Text("the gradebook has no assignment {name}, so Canvas will create it")
+    new_column = Text("the gradebook has no assignment named {name}, so Canvas will create it")
     scaled_to_canvas = Text("{title}: the scores are scaled from {possible} points to the {maximum} in Canvas's column")
     no_points_in_canvas = Text(
         "{title}: Canvas's column has {maximum} points, so the scores are not scaled, and are out of {possible}"

@@ -30,8 +30,8 @@ class RosterConflicts(Texts):
 
     taken = Text("{value} belongs to {name}; check whether a column has shifted")
     other_person = Text(
-        "{value} belongs to {name}, but the name and another identifier differ. If it is the same student, change "
-        "one of them at a time"
+        "{value} belongs to {name}, but the name and another identifier differ. If it is the same student, change one "
+        "field at a time"
     )
     other_name = Text("{value} belongs to {name}, but this row has a different name")
     other_id = Text("{name} has the ID {value}, but this row has a different one")

@@ -72,12 +72,12 @@ class RosterTexts(Texts):
 
     no_students = Text("the file has no students")
     unusual = Text("{count:row differs|rows differ} from the rest, starting with line {line}: {reason}")
-    ignored_names = Text("the column “{column}” looks like names, but is ignored")
-    ignored_ids = Text("the column “{column}” looks like IDs, but is ignored")
-    ignored_addresses = Text("the column “{column}” looks like addresses, but is ignored")
+    ignored_names = Text("the “{column}” column looks like names, but is ignored")
+    ignored_ids = Text("the “{column}” column looks like IDs, but is ignored")
+    ignored_addresses = Text("the “{column}” column looks like addresses, but is ignored")
     no_first_names = Text("no column has first names, so the students get only their last names")
     left_out = Text("{count:person is|people are} left out because of their status, such as “{status}”")
-    named_after_address = Text("new students without a name are named after their address, such as “{name}”")
+    named_after_address = Text("new students without a name get a name based on their address, such as “{name}”")
 
     in_line = Text("line {line}: {reason}")
     no_name = Text("the name is missing")

@@ -54,10 +54,10 @@ class ProbeTexts(Texts):
     deleted = Text("{follower} deletes {count:entry|entries}, which is everything it has after index {common}.")
     boundary = Text("Your snapshot records entry {index}'s term, so you don't need to send the snapshot.")
     last_probe = Text(
-        "Your snapshot records the term of entry {index}, so the last of these requests has prevLogIndex {index}."
+        "Your snapshot records entry {index}'s term, so the last of these requests has prevLogIndex {index}."
     )
     installed = Text(
-        "You have discarded entry {index}, so you send InstallSnapshot. It covers the entries up to that index, so "
+        "You have discarded entry {index}, so you send InstallSnapshot. The snapshot covers everything up to there, so "
         "matchIndex becomes {index}."
     )
     watch = Text("Watch the leader search")

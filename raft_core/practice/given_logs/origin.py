@@ -30,22 +30,22 @@ class OriginTexts(Texts):
     """The verdicts on given logs, and their assumptions."""
 
     possible = Text("These logs can arise. The simulator confirmed a run that produces them from empty logs.")
-    impossible = Text("No run of Raft ends in this state.")
+    impossible = Text("No Raft execution ends in this state.")
     undecided = Text(
-        "Not decided: the search found neither a run nor a proof within its limits of {steps} steps and "
-        "{directives} lines of script."
+        "Undecided: the search found neither a run nor a proof within its limits of {steps} steps and {directives} "
+        "lines of script."
     )
     refuted = Text(
-        "No server could have won term {term} and written its entries in a way that leaves these logs (§5.3, §5.4.1). "
-        "A complete search tried every leader, every majority and every way to copy entries, up to term {last}."
+        "No server could have won term {term} and written entries that result in these logs (§5.3, §5.4.1). An "
+        "exhaustive search tried every leader, every majority and every way to copy entries, up to term {last}."
     )
     assumes_size = Text(
         "The cluster has always had {size:server|servers}, which follow Raft's rules and keep their disks."
     )
-    assumes_any_logs = Text("The servers without a row may have any log.")
-    assumes_terms = Text("No server has gone past the current term in its row, so the last term is {term}.")
+    assumes_any_logs = Text("Servers that aren't listed may have any log.")
+    assumes_terms = Text("No server has gone past the term shown in its row, so the highest term is {term}.")
     assumes_no_noop = Text(
-        "A new leader doesn't have to append a no-op. If it does, that is one of its term's entries."
+        "A new leader doesn't have to append a no-op. If it does, the no-op counts as an entry from its term."
     )
     assumes_logs_only = Text(
         "The run reproduces the logs and current terms. Its votes, commit indices and stopped servers may differ."

@@ -24,16 +24,16 @@ class OutlookTexts(Texts):
         "The next election is in a new term, and no log changes before it. Stopped servers can restart, and all "
         "servers follow Raft's rules."
     )
-    assumes_empty_logs = Text("The servers without a row have empty logs.")
+    assumes_empty_logs = Text("Servers that aren't listed have empty logs.")
     winners = Text(
-        "{servers} can be elected. A server votes only for a log at least as up to date as its own (§5.4.1)."
+        "{servers} can be elected. A server votes only if the candidate's log is at least as up to date (§5.4.1)."
     )
     can_win = Text("{server} can win with {count:vote|votes} of {size}: {voters}.")
     cannot_win = Text("{server} needs {needed} votes, but only {voters} would vote for it.")
     winners_now = Text("With {down} down, {servers} can be elected now. A restart wouldn't let anyone else win.")
     winners_both = Text("With {down} down, {now} can be elected now, and {later} only after a restart.")
     winners_later = Text("With {down} down, nobody can be elected now. After a restart, {servers} can.")
-    wins_later = Text("{server} can't win now. After restarting {down}, it can get votes from {voters}.")
+    wins_later = Text("{server} can't win now. If you restart {down}, it can get votes from {voters}.")
     none_safe = Text("No entry is known to be safe.")
     safe = Text(
         "{server}'s log is safe at {indices}. Every majority includes one of {guards}, and none of them will ever vote "
@@ -43,8 +43,8 @@ class OutlookTexts(Texts):
         "Entry {index} from term {term} can still be lost: {leader} can be elected without it and overwrite it."
     )
     lost_later = Text(
-        "Entry {index} from term {term} can still be lost, although the next leader has it. A repair that stops early "
-        "makes a log less up to date, and {leader} can then be elected without the entry."
+        "Entry {index} from term {term} can still be lost, although the next leader has it. A partial repair makes a "
+        "log less up to date, and {leader} can then be elected without the entry."
     )
 
 

@@ -35,21 +35,21 @@ class HandlerTexts(Texts):
     )
     commit_and_election_note = Text("{note} An election needs as many servers as a commit does.")
 
-    more_than_half = Text("It asks for more than half of the servers: 2 of 3, 3 of 4, and 3 of 5.")
+    more_than_half = Text("It requires more than half of the servers: 2 of 3, 3 of 4, and 3 of 5.")
     without_leader = Text(
         "The count leaves out the leader, which has every entry. With the leader, that makes 2 of 3, 3 of 4, and 3 of "
         "5."
     )
     lower_median = Text(
-        "In ascending order, the values from this position on are more than half: 2 of 3, 3 of 4, and 3 of 5."
+        "After sorting, the values from here to the end make up a majority: 2 of 3, 3 of 4, and 3 of 5."
     )
-    no_later_entry = Text("No entry has a later term than its leader, so only entries from the current term pass.")
+    no_later_entry = Text("A leader has no entries from later terms, so only entries from its current term pass.")
     already_adopted = Text(
-        "A later term has already been adopted above, so the terms are equal unless the message is old."
+        "The code above has already adopted any later term, so the terms are equal unless the message is old."
     )
 
     stays_after_reply = Text(
-        "S1 learns about term 2 from a reply and keeps its role. It writes a different entry than S2 at the same index "
+        "S1 learns about term 2 from a reply and remains leader. It writes a different entry than S2 at the same index "
         "and term."
     )
     keeps_vote_after_reply = Text(
@@ -69,19 +69,19 @@ class HandlerTexts(Texts):
     consistency = Text("A follower accepts entries only if its entry at prevLogIndex has prevLogTerm (§5.3).")
     acknowledge = Text("A follower acknowledges its log only up to the last entry of this request (§5.3).")
     merge = Text(
-        "A follower deletes entries only if there's a conflict, starting at the first one. It appends the entries that "
-        "it lacks (§5.3)."
+        "A follower deletes entries only if there's a conflict, starting at the first conflicting entry. It appends "
+        "the entries that it lacks (§5.3)."
     )
     follower_commit = Text(
         "commitIndex advances to leaderCommit, but not past this request's last entry. It never decreases (Figure 2)."
     )
     campaign = Text("A candidate increments its term and votes for itself (§5.2).")
-    stale_reply = Text("A reply counts only in the same term and role that its request was sent in (§5.1).")
+    stale_reply = Text("A reply counts only if the term and role haven't changed since the request (§5.1).")
     count_vote = Text("A candidate counts each granted vote only once per server (§5.2).")
     majority = Text("A majority is more than half of all servers, even with an even number of servers (§5.2).")
     progress = Text(
-        "Success raises matchIndex to the request's last entry and never lowers it. A refusal only lowers nextIndex "
-        "(§5.3)."
+        "A successful reply raises matchIndex to the request's last entry and never lowers it. A refusal only lowers "
+        "nextIndex (§5.3)."
     )
     leader_commit = Text(
         "A leader commits the highest entry that more than half of the servers have, if that entry is from its own "

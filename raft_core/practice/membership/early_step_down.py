@@ -45,19 +45,19 @@ class EarlyStepDownTexts(Texts):
         "That leaves only {count:old voter|old voters}, so nobody can be elected. If {leader} had stayed, it could "
         "have committed C_new."
     )
-    anyone = Text("There are enough remaining voters, so any of them can win.")
+    anyone = Text("Enough voters remain, so any of them can win.")
     repeats = Text(
-        "That includes {servers}, outside C_new. Such a leader appends C_new and steps down too, and the cluster "
+        "That includes {servers} (not in C_new). A leader outside C_new appends it and steps down too, and the cluster "
         "waits for yet another election."
     )
     finishes = Text("All of them are in C_new, so the next leader finishes the change.")
-    conclusion = Text("Stepping down early loses no committed entry, but it endangers availability (§6, diss. 4.2.2).")
+    conclusion = Text("Stepping down early is safe for committed entries, but risks availability (§6, diss. 4.2.2).")
     watch = Text("Watch {server} start an election")
     stuck_caption = Text("{server} asks for votes, and {leader} refuses. It can't get a majority of the old voters.")
     repeats_caption = Text("{server} wins, appends C_new and steps down. There's no leader again.")
     finishes_caption = Text("{server} wins and commits C_new.")
 
-    hint_look = Text("Look at each running server's latest configuration, and at whose log is the longest.")
+    hint_look = Text("Look at each running server's latest configuration, and check whose log is longest.")
     hint_rule = Text(
         "A candidate needs the majorities that its own latest configuration requires. A server refuses a candidate "
         "whose log is shorter than its own (§5.4.1, §6)."

@@ -92,8 +92,8 @@ CLEARS_VOTE_UNDER_LEADER: Final = CandidateMistakes.declare(
     "clears-vote-under-leader",
     key="clears",
     title="The vote is free again once there is a leader",
-    feedback="votedFor is cleared only when the term changes. A slower candidate of the same term may still ask "
-    "(§5.2).",
+    feedback="votedFor is cleared only when the term changes. A slower candidate may still ask for a vote in that "
+    "term (§5.2).",
     scenario="an-election",
     variant="clears_vote_under_leader",
     caption="These servers clear their vote. S2 votes for S1, hears from it, and votes for S3 in the same term.",
@@ -115,8 +115,8 @@ COMPARES_WITH_COMMIT_INDEX: Final = CandidateMistakes.declare(
     "knowing it yet (§5.4.1).",
     scenario="the-election-restriction",
     variant="compares_with_commit_index",
-    caption="These servers compare with their commitIndex. S2 doesn't know yet that entry 2 is committed, so it helps "
-    "elect S3, which overwrites that entry.",
+    caption="These servers compare logs only up to commitIndex. S2 doesn't know yet that entry 2 is committed, so it "
+    "helps elect S3, which overwrites that entry.",
     script=harm_script(
         f"{_THREE} variant=compares_with_commit_index\n"
         "server S1 log=1,1 commit=2\nserver S2 log=1,1 commit=1\nserver S3 log=1 commit=1",

@@ -69,7 +69,7 @@ COUNTS_UNACKNOWLEDGED: Final = CommitmentMistakes.declare(
     key="unacknowledged",
     title="Unacknowledged copies count",
     feedback="You counted the entries in the followers' logs. The leader can't see those logs and counts only what "
-    "matchIndex confirms (Figure 2).",
+    "matchIndex shows (Figure 2).",
     scenario="the-path-of-one-write",
 )
 
@@ -127,8 +127,8 @@ REPLACED_LEADER_STOPS: Final = CommitmentMistakes.declare(
     "replaced-leader-stops",
     key="replaced",
     title="A leader stops committing as soon as another is elected",
-    feedback="You let the new election stop the old leader. The old leader keeps following its rules until it hears "
-    "about the later term (§5.1).",
+    feedback="You assumed that the new election stops the old leader. The old leader keeps following its rules until "
+    "it hears about the later term (§5.1).",
     scenario="a-leader-that-does-not-know",
 )
 

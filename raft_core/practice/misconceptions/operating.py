@@ -13,7 +13,7 @@ READS_ONLY_THE_CLUSTER: Final = OperatingMistakes.declare(
     "reads-only-the-cluster",
     key="cluster",
     title="If writes are committed, all servers are healthy",
-    feedback="You judged only by the leader and the commits. A majority hides a faulty server until another one "
+    feedback="You judged only by the leader and the commits. A majority hides a faulty server until a second server "
     "fails, so compare the servers with each other.",
     scenario="dials-slow-and-stable",
 )
@@ -31,7 +31,7 @@ BLAMES_THE_LEADER: Final = OperatingMistakes.declare(
     "blames-the-leader",
     key="leader",
     title="The fault is always on the leader",
-    feedback="You blamed the leader. Every server's faults affect it, but the cause is where the abnormal values are.",
+    feedback="You blamed the leader. Any fault can affect it, so look for the server with abnormal values.",
     scenario="dials-slow-and-stable",
 )
 

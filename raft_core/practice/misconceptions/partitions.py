@@ -48,7 +48,7 @@ UNCOMMITTED_IS_LOST: Final = PartitionMistakes.declare(
     "uncommitted-is-lost",
     key="uncommitted",
     title="An uncommitted entry is always lost",
-    feedback="You discarded every uncommitted entry. A leader keeps its whole log, so it commits any such entry that "
-    "it has (§5.3, §5.4.2).",
+    feedback="You discarded every uncommitted entry. A leader keeps its whole log, so it commits the uncommitted "
+    "entries that it has (§5.3, §5.4.2).",
     scenario="log-repair",
 )

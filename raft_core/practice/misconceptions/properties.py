@@ -14,7 +14,7 @@ STUCK_IS_UNSAFE: Final = PropertyMistakes.declare(
     "stuck-is-unsafe",
     key="stuck_is_unsafe",
     title="A cluster that is stuck is unsafe",
-    feedback="You called a lack of progress unsafe. Safety says only that nothing wrong happens, and a cluster that "
+    feedback="You called a lack of progress unsafe. Safety only means that nothing bad happens, and a cluster that "
     "does nothing keeps that promise (Figure 3).",
     scenario=topics.PROPERTIES,
 )

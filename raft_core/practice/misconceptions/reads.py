@@ -51,8 +51,8 @@ IGNORES_LEADER_CLOCK: Final = ReadMistakes.declare(
     "ignores-leader-clock",
     key="leader",
     title="Only the followers' clocks matter",
-    feedback="The leader measures the lease with its own clock. A slow or stopped clock there makes the lease last "
-    "longer in real time, and a fast one makes it shorter.",
+    feedback="The leader measures the lease with its own clock. If that clock is slow or stopped, the lease lasts "
+    "longer in real time. If it's fast, the lease is shorter.",
     scenario=_CLOCKS,
 )
 

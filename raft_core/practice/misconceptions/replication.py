@@ -123,7 +123,7 @@ TRUSTS_LEADER_COMMIT: Final = ReplicationMistakes.declare(
     "trusts-leader-commit",
     key="trusts",
     title="A follower copies leaderCommit",
-    feedback="A follower commits only as far as this message proves that its log matches the leader's: prevLogIndex "
+    feedback="A follower commits only the entries that this message proves match the leader's: up to prevLogIndex "
     "plus the number of entries (Figure 2).",
     scenario="the-path-of-one-write",
     variant="trusts_leader_commit",
@@ -200,11 +200,11 @@ LOWERS_MATCH_INDEX: Final = ReplicationMistakes.declare(
     "lowers-match-index",
     key="match_back",
     title="The latest reply sets matchIndex",
-    feedback="matchIndex never decreases within a term. Replies can overtake each other, so the last one to arrive may "
-    "be the oldest (Figure 2).",
+    feedback="matchIndex never decreases within a term. Replies can arrive out of order, so the last one to arrive "
+    "may be the oldest (Figure 2).",
     scenario="the-path-of-one-write",
     variant="match_index_goes_back",
-    caption="These leaders follow the latest reply. A late one makes S1 forget that S2 has entry 2.",
+    caption="These leaders trust the last reply to arrive. A late one makes S1 forget that S2 has entry 2.",
     script=harm_script(
         f"{_THREE} noop=off variant=match_index_goes_back",
         "timeout S1; settle",

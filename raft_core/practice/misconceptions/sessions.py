@@ -41,7 +41,7 @@ SESSIONS_ALWAYS_SURVIVE: Final = SessionMistakes.declare(
     "sessions-always-survive",
     key="sessions_always_survive",
     title="A snapshot needs only keys and values",
-    feedback="You skipped a retry whose original is in the snapshot. Without the sessions, the server can't know "
-    "that, so a snapshot must include them (diss. 6.3).",
+    feedback="You skipped a retry of a command in the snapshot. Without the sessions, the server can't recognize it, "
+    "so a snapshot must include them (diss. 6.3).",
     scenario=topics.SNAPSHOTS,
 )

@@ -74,11 +74,11 @@ KEEPS_CONFLICTING_SUFFIX: Final = SnapshotMistakes.declare(
     "keeps-conflicting-suffix",
     key="keeps_conflicting_suffix",
     title="A snapshot replaces only the entries that it covers",
-    feedback="If the follower's entry at lastIncludedIndex has a different term, everything after it comes from the "
-    "same lost history, and must go too (Figure 13).",
+    feedback="If the follower's entry at lastIncludedIndex has a different term, everything after it is also outdated "
+    "and must be discarded (Figure 13).",
     scenario=topics.SNAPSHOTS,
     variant="snapshot_keeps_conflict",
-    caption="These servers keep their later entries. S3 ends with entries from term 2 after a snapshot of term 3.",
+    caption="These servers keep their later entries. S3 ends up with term 2 entries after a term 3 snapshot.",
     script=harm_script(
         f"cluster S1 S2 S3 {BY_HAND} variant=snapshot_keeps_conflict\n"
         "server S1 term=3 snapshot=5@3 log=3 commit=6\n"

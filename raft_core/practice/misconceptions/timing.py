@@ -40,8 +40,8 @@ EXPECTS_A_DEADLINE: Final = TimingMistakes.declare(
     "expects-a-deadline",
     key="expects_a_deadline",
     title="Good timeouts guarantee a leader in time",
-    feedback="Random timeouts don't guarantee a leader by a deadline, because they may tie again and again. With "
-    "equal timeouts, unbounded delays (FLP) or no running majority, there may never be one.",
+    feedback="Random timeouts don't guarantee a leader by a deadline, because they may keep tying. With equal "
+    "timeouts, unbounded delays (FLP) or no running majority, there may never be a leader.",
     scenario=topics.TIMING,
 )
 

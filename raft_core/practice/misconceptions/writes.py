@@ -25,10 +25,10 @@ COUNTS_OWN_MEMORY: Final = WriteMistakes.declare(
     "counts-own-memory",
     key="own_memory",
     title="The leader counts itself before the entry is on disk",
-    feedback="You counted the leader from the start. It counts only once its own disk has the entry (diss. 10.2.1).",
+    feedback="You counted the leader from the start. Its copy counts only once it's on disk (diss. 10.2.1).",
     scenario=_SCENARIO,
     variant="counts_itself_before_fsync",
-    caption="This leader counts the entry in its memory. The client is told OK, S1 loses the entry in a crash, and "
+    caption="This leader counts its in-memory copy. The client is told OK. S1 then loses the entry in a crash and "
     "helps elect a leader that lacks it.",
     script=harm_script(
         f"cluster S1 S2 S3 {BY_HAND} noop=off variant=counts_itself_before_fsync",
@@ -65,6 +65,6 @@ ONE_COPY_IS_SAFE: Final = WriteMistakes.declare(
     "one-copy-is-safe",
     key="one_copy",
     title="One surviving copy makes a write safe",
-    feedback="You relied on a minority. The other servers can elect a leader that overwrites the entry (§5.3).",
+    feedback="Only a minority has the entry. The other servers can elect a leader that overwrites it (§5.3).",
     scenario=_SCENARIO,
 )

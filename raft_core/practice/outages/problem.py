@@ -65,7 +65,7 @@ class Outages(Texts):
     cause_label = Text("What is the cause?")
     servers_label = Text("Faulty, if any:")
     action_label = Text("What do you do?")
-    marking = Text("Accept these diagnoses: {diagnoses}. Accept every action that fixes the complaint for good.")
+    marking = Text("Accept these diagnoses: {diagnoses}. Accept every action that permanently fixes the problem.")
     timeouts = Text("Election timeout: {low} to {high}")
     heartbeat = Text("Heartbeat: every {time}")
     snapshots = Text("Snapshot: every {count:entry|entries}, keeping {kept}")
@@ -84,13 +84,13 @@ class Outages(Texts):
     needless = Text("The cluster didn't need a fix, and every change is a risk.")
     watch_yours = Text("Watch it on the stage")
     watch_cure = Text("Watch a cure")
-    caption = Text("The run starts just before the fault. The Metrics tab has its charts.")
-    caption_healthy = Text("The run has no fault. The Metrics tab has its charts.")
+    caption = Text("The run starts just before the fault. The Metrics tab shows its charts.")
+    caption_healthy = Text("The run has no fault. The Metrics tab shows its charts.")
 
     hint_look = Text("The left part of each chart shows the healthy cluster. Find the lines that change.")
     hint_rule = Text(
         "If one server stands out, look at its role, its disk and its sends. If all servers change the same way, look "
-        "at the network and the settings. Elections and lag are effects, so look for what causes them."
+        "at the network and the settings. Elections and lag are only symptoms, so look for their cause."
     )
     hint_step = Text("Start from this symptom and look for a chart that explains it. {symptom}")
     hint_healthy = Text("Commits are fast, and the leader is stable. Now check whether any one server has changed.")

@@ -8,7 +8,7 @@ class Causes(Texts):
 
     leader_disk = Text("Slow disk on leader")
     leader_disk_sign = Text(
-        "A slow disk on the leader shows up in its disk writes, and in late heartbeats or an election."
+        "A slow disk on the leader shows up in its disk write times and as late heartbeats or an election."
     )
     leader_disk_why = Text("{server} does nothing else while it waits for its disk, so every commit waits too.")
     leader_stall_why = Text("{server} sent no heartbeats while it waited for its disk, so the others elected a leader.")
@@ -17,7 +17,7 @@ class Causes(Texts):
     slow_disk_spared = Text("The leader and a majority have fast disks, so no write waits for {server}.")
     slow_disk_needed = Text("Every majority includes one of {servers}, so every commit waits for a slow disk.")
     hanging_disk = Text("Hanging disk")
-    hanging_disk_sign = Text("A hung disk never finishes a write. Its server falls behind, but no sends fail.")
+    hanging_disk_sign = Text("A hung disk never finishes a write. That server falls behind, but no sends fail.")
     hanging_disk_why = Text("{server} waits for a write that never ends, and handles nothing else.")
     flapping_link = Text("Link down and up")
     flapping_link_sign = Text(
@@ -56,12 +56,12 @@ class Causes(Texts):
         "follow (§7)."
     )
     nothing = Text("Nothing is wrong")
-    nothing_sign = Text("In a healthy cluster, every line stays where it was.")
+    nothing_sign = Text("In a healthy cluster, every line stays steady.")
     nothing_why = Text("The cluster is healthy, so the user’s problem is somewhere else.")
 
-    distant = Text("One oddity was harmless: {server} is farther away than the others.")
-    handover = Text("One oddity was harmless: the first leader change was a planned handover.")
-    compaction = Text("One oddity was harmless: the servers take a snapshot now and then.")
+    distant = Text("One anomaly was harmless: {server} is farther away than the others.")
+    handover = Text("One anomaly was harmless: the first leader change was a planned handover.")
+    compaction = Text("One anomaly was harmless: the servers take a snapshot now and then.")
 
 
 class InEtcd(Texts):
@@ -69,7 +69,7 @@ class InEtcd(Texts):
 
     removed_server = Text("etcd itself prevents this: it rejects messages from a removed member, which then exits.")
     disruption = Text("etcd itself prevents these elections: PreVote is on by default since version 3.5.")
-    deaf_leader = Text("etcd itself ends this: such a leader steps down.")
+    deaf_leader = Text("etcd itself handles this: a leader in this situation steps down.")
     short_timeouts = Text("etcd itself prevents this: it rejects an election timeout of less than five heartbeats.")
     cannot_catch_up = Text("etcd itself guards against this: it keeps its log while it sends a snapshot.")
 
@@ -82,14 +82,14 @@ class Notes(Texts):
     leads = Text("{server} is the leader.")
     follows = Text("{server} only follows.")
     late_heartbeats = Text("Its heartbeats wait for the disk too.")
-    replaced = Text("{server} was replaced when its disk stalled.")
+    replaced = Text("{server} was replaced as leader when its disk stalled.")
     commits_fast = Text("Commits are as fast as before.")
     commits_wait = Text("Every commit now waits for a slow write.")
     heartbeats_in_time = Text("The leader’s heartbeats are on time.")
     no_write = Text("{server} never finishes another write.")
     behind = Text("{server} falls further and further behind.")
     no_failures = Text("No send fails, so the links work.")
-    comes_and_goes = Text("{server} loses the leader again and again.")
+    comes_and_goes = Text("{server} keeps losing contact with the leader.")
     catches_up = Text("In between, {server} catches up.")
     own_sends_fail = Text("Its own sends fail too, but only sometimes.")
     only_own_sends_fail = Text("Only {server}'s sends fail.")
@@ -98,7 +98,7 @@ class Notes(Texts):
     keeps_following = Text("{server} is still a follower: it hears from the leader.")
     no_commits = Text("Nothing is committed.")
     never_led = Text("{server} never learns of a leader.")
-    all_see_changes = Text("All servers see one leader after another.")
+    all_see_changes = Text("All servers see repeated leader changes.")
     nobody_behind = Text("No server falls behind.")
     round_trips = Text("Every round trip got longer.")
     disks_fast = Text("The disks are as fast as before.")

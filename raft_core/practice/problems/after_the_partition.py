@@ -35,7 +35,7 @@ class AfterThePartitionTexts(Texts):
     title = Text("After the partition")
     summary = Text("Say which side of a partition commits, and which entries survive the heal.")
     level_1 = Text("Two sides and some crashed servers: find the majority, if there is one.")
-    level_2 = Text("Even sizes, a crashed server, and entries that aren't committed yet.")
+    level_2 = Text("Even-sized clusters, a crashed server, and uncommitted entries.")
     level_3 = Text("Three sides, and learners.")
     leader = Text("leader")
     candidate = Text("candidate")
@@ -50,7 +50,7 @@ class AfterThePartitionTexts(Texts):
     no_side = Text("No side")
     needed_label = Text("How many servers, including the leader, must store a new entry to commit it?")
     rule = Text("The cluster has {size} voters, so an election and a commit each need {needed} of them.")
-    crashed_counts = Text("{server} has crashed, but it's still one of the {size}.")
+    crashed_counts = Text("{server} has crashed, but it still counts as one of the {size}.")
     learners_do_not = Text("Learners don't count.")
     keeps_leading = Text("The side with {servers} has {count} running voters, so {leader} keeps committing.")
     elects = Text("The side with {servers} has {count} running voters, so it can elect a leader and commit.")
@@ -62,8 +62,8 @@ class AfterThePartitionTexts(Texts):
         "The side with {servers} has only {count:running voter|running voters}, so it can't elect a leader."
     )
     watch_sides = Text("Watch each side try")
-    sides_caption = Text("Each side in turn tries to commit a write. Only the side with {servers} succeeds.")
-    stuck_caption = Text("Each side in turn tries to commit a write. None has a majority.")
+    sides_caption = Text("The sides take turns trying to commit a write. Only the side with {servers} succeeds.")
+    stuck_caption = Text("The sides take turns trying to commit a write. None has a majority.")
 
     fates_question = Text(
         "These are the logs some time later, with no message in flight. Now the partition heals, all servers run, and "
@@ -75,8 +75,8 @@ class AfterThePartitionTexts(Texts):
     lost = Text("Must be lost")
     is_committed = Text("{entry} is committed, so every future leader has it.")
     is_guarded = Text(
-        "{entry} must survive, even though no commitIndex has reached it. Every majority includes one of {servers}, "
-        "which refuse every candidate that lacks it."
+        "{entry} must survive, even though no server has marked it committed. Every majority includes one of "
+        "{servers}, and they won't vote for a candidate that lacks it."
     )
     is_replaced = Text("{entry} must be lost. Every future leader has an entry from term {term} at that index.")
     follows_replaced = Text(
@@ -103,8 +103,8 @@ class AfterThePartitionTexts(Texts):
         "total, and a learner doesn't (§5.2)."
     )
     hint_fates_look = Text(
-        "For each entry, look at who has it. Then look at the last entries, which decide who can be elected after "
-        "the heal."
+        "For each entry, look at who has it. Then look at the last entries, which determine who can be elected once "
+        "the partition heals."
     )
     hint_fates_rule = Text(
         "An entry survives if every server that can win has it. It's lost if all of them have a conflicting entry. "

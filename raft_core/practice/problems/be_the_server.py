@@ -36,7 +36,7 @@ class BeTheServerTexts(Texts):
     summary = Text("Play one server in a real run: update its state, write to disk, and reply.")
     level_1 = Text("A follower answers candidates and leaders.")
     level_2 = Text("Messages arrive late, twice or out of order, and you crash.")
-    level_3 = Text("Start an election, lead, and step down.")
+    level_3 = Text("Start an election, become leader, and step down.")
 
     question = Text("You are {server}, one of {count} servers. {task}")
     after_write = Text("A client has sent you {count:command|commands}, which you appended and sent on. {task}")
@@ -61,7 +61,7 @@ class BeTheServerTexts(Texts):
     oversaved = Text("You must not write {names} to disk now. Every write delays your message.")
     saved_more = Text("Writing more to disk does no harm, but only {names} had to be written first.")
     saved_needlessly = Text("Writing to disk does no harm, but nothing had to be written first.")
-    alternative = Text("Raft allows your reaction. In this run, the server chose {name} {value}.")
+    alternative = Text("Raft allows your response. In this run, the server chose {name} {value}.")
     holds = Text("{question} Yes: {reason} ({citation}).")
     fails = Text("{question} No: {reason} ({citation}).")
     chooses = Text("{question} — {reason} ({citation}).")
@@ -69,13 +69,13 @@ class BeTheServerTexts(Texts):
     term_rule = Text("currentTerm changes only when you start an election or see a later term (§5.1).")
     role_rule = Text(
         "A candidate becomes leader once a majority has voted for it in its term. It becomes a follower if it hears "
-        "from the leader of that term, and so does any server that sees a later term (§5.2)."
+        "from that term's leader. Any server that sees a later term also becomes a follower (§5.2)."
     )
     vote_rule = Text("votedFor changes only when you cast a vote, or when a new term clears it (§5.2).")
     log_rule = Text("Your log changes only when you accept an AppendEntries (§5.3).")
     commit_rule = Text(
-        "commitIndex advances only when you accept an AppendEntries, or as the leader when a majority has an entry "
-        "from your term (§5.3, §5.4.2)."
+        "commitIndex advances only when you accept an AppendEntries, or when you're the leader and a majority has an "
+        "entry from your term (§5.3, §5.4.2)."
     )
     commit_limit = Text(
         "commitIndex follows leaderCommit only up to index {index}, where this request ends, and it never decreases "
@@ -83,7 +83,7 @@ class BeTheServerTexts(Texts):
     )
     votes_rule = Text("A candidate counts each server once, and only votes that were granted in its term (§5.2).")
     match_rule = Text("matchIndex starts at 0 after an election, and only a successful reply raises it (§5.3).")
-    reply_rule = Text("A reply carries your currentTerm, so that an outdated sender learns about it (§5.1).")
+    reply_rule = Text("A reply carries your currentTerm, so that an outdated sender learns the newer term (§5.1).")
     send_rule = Text("Only a candidate sends RequestVote. A new leader announces itself with AppendEntries (§5.2).")
     disk_rule = Text(
         "Changes to currentTerm, votedFor and the log must be on disk before anyone relies on them (Figure 2)."
@@ -97,15 +97,15 @@ class BeTheServerTexts(Texts):
     )
 
     marking = Text(
-        "Also accept a request that a candidate or leader repeats, a lower commitIndex that satisfies the leader's "
-        "rule, and the deletion of entries that a refused request proves wrong."
+        "Also accept a repeated request from a candidate or leader, a lower commitIndex that satisfies the leader's "
+        "rule, and deleting entries that a refused request shows to be wrong."
     )
     watch_turn = Text("Watch {server} react")
     turn_caption = Text("{server} is in your situation. Watch its term, vote and log.")
     watch_run = Text("Watch the whole cluster")
     run_caption = Text("You played {server}. This is what the other servers did in the meantime.")
 
-    hint_look = Text("Compare the term of the message with your currentTerm before you look at anything else.")
+    hint_look = Text("Compare the message's term with your currentTerm before you look at anything else.")
     hint_local = Text("No message is involved. Go through your card row by row and ask what this event changes.")
     hint_vote = Text(
         "Grant your vote if the term is current, you haven't voted for someone else in it, and the candidate's log is "

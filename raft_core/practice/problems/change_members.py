@@ -34,7 +34,7 @@ class ChangeMembersTexts(Texts):
     """The texts of `change-members`."""
 
     title = Text("Change the members")
-    summary = Text("Plan a membership change that stays available while a server is down.")
+    summary = Text("Plan a membership change that keeps the cluster available while a server is down.")
     level_1 = Text("Add or replace one server.")
     level_2 = Text("Several changes, which may include the leader.")
     level_3 = Text("Joint consensus, and why a removed leader stays until the end.")
@@ -55,23 +55,23 @@ class ChangeMembersTexts(Texts):
     refused = Text("refused")
     no_leader = Text("no leader")
 
-    works = Text("After every step, the leader and the running voters that have the log form a majority.")
-    joint_works = Text("During the joint change, that holds for the old voters and for the new voters separately.")
+    works = Text("After every step, the leader and the running, caught-up voters form a majority.")
+    joint_works = Text("During joint consensus, that holds for the old voters and for the new voters separately.")
     is_refused = Text("Step {number} is refused: {reason}.")
     steps_down = Text(
         "Step {number} removes the leader. It steps down when the change is committed, and there's no leader until an "
         "election timer expires."
     )
     stalls = Text(
-        "Step {number} makes {voters} the voters, as soon as the leader appends it. A commit then needs {needed} of "
-        "them, and only {ready} can acknowledge."
+        "Step {number} changes the voters to {voters} as soon as the leader appends it. A commit then needs {needed} "
+        "of them, and only {ready} can acknowledge."
     )
     joint_stalls = Text(
         "Step {number} starts joint consensus. A commit then needs a majority of the old voters, and also {needed} of "
         "the new voters {voters}. Of those, only {ready} can acknowledge."
     )
     misses_goal = Text("The cluster stays available, but it ends up with the voters {voters} instead of {goal}.")
-    leaves_learners = Text("The plan leaves {servers} in the cluster without a vote.")
+    leaves_learners = Text("The plan leaves {servers} in the cluster, but not voting.")
     others_work = Text("The answer above is one plan that works; there may be others.")
     marking = Text(
         "Accept any plan of at most {count:step|steps} that ends with exactly these voters and no learners. After each "
@@ -93,9 +93,9 @@ class ChangeMembersTexts(Texts):
 
     hint_look = Text("After each step, count the voters, then the ones that are running and already have the log.")
     hint_rule = Text(
-        "Those must be more than half of the voters. A new voter counts toward the size immediately, but can't "
-        "acknowledge until the next step. If that leaves no majority, add it as a learner first, or remove a voter "
-        "that is down (diss. 4.2.1)."
+        "More than half of the voters must be running and caught up. A new voter counts toward the cluster size "
+        "immediately, but can't acknowledge until the next step. If that leaves no majority, add it as a learner "
+        "first, or remove a voter that is down (diss. 4.2.1)."
     )
     hint_step = Text("Now {ready} of {size} voters can acknowledge. One plan that works starts with “{step}”.")
 

@@ -78,8 +78,8 @@ class ChooseAReadTexts(Texts):
         "heartbeat ({majority} ms): {ms} ms."
     )
     log_cost = Text(
-        "Only the read's own entry lets S1 commit in its term. "
-        "It takes a round trip to a majority ({majority} ms) and a disk sync ({fsync} ms): {ms} ms."
+        "S1 can commit in its term only by appending the read itself. That takes a round trip to a majority "
+        "({majority} ms) and a disk sync ({fsync} ms): {ms} ms."
     )
     watch_stale = Text("Watch the stale read")
     watch_lease = Text("Watch the lease hold")
@@ -100,9 +100,9 @@ class ChooseAReadTexts(Texts):
         "First check who must answer, and whether S1 has committed in its term. Then look at the rate of each clock."
     )
     hint_rule = Text(
-        "A lease is safe only if every promise outlasts it in real time, which is the time on a clock divided by its "
-        "rate. Read-index waits for a majority's round trip instead. Both need a commit in the leader's term (diss. "
-        "6.4)."
+        "A lease is safe only if every promise outlasts it in real time. To get real time, divide a clock's time by "
+        "its rate. Read-index waits for a round trip to a majority instead. Both need a commit in the leader's term "
+        "(diss. 6.4)."
     )
     hint_lease = Text("In real time, S1's lease can last {lease} s. Compute each promise in the same way and compare.")
     hint_follower = Text("{server} must answer, which leaves two options. Decide whether its own state is good enough.")

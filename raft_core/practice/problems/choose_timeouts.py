@@ -26,9 +26,9 @@ class ChooseTimeoutsTexts(Texts):
 
     title = Text("Choose the timeouts")
     summary = Text("Find the election timeouts that suit a network, and say what they guarantee.")
-    level_1 = Text("Delays that vary, and no loss.")
+    level_1 = Text("Variable delays, and no message loss.")
     level_2 = Text("Some heartbeats get lost.")
-    level_3 = Text("Slow disks and long links: an election may take longer than a silence.")
+    level_3 = Text("Slow disks and long links: an election may outlast the gap between heartbeats.")
     question = Text(
         "Find the widest range of election timeouts for three servers with exact clocks. A follower that has heard "
         "from the leader must never time out while that leader runs. A lone candidate must always get its votes before "
@@ -56,8 +56,8 @@ class ChooseTimeoutsTexts(Texts):
     eventually = Text("Safety, and a leader with probability 1, but by no fixed time")
     deadline = Text("Safety, and a leader by a time that you can compute")
     silence = Text(
-        "The longest silence is {count} × {heartbeat} ms between the heartbeats that arrive, plus {slowest} − "
-        "{fastest} ms if a slow one follows a fast one: {ms} ms."
+        "Heartbeats that arrive are sent up to {count} × {heartbeat} ms apart. A slow one after a fast one adds "
+        "{slowest} − {fastest} ms. So the longest silence is {ms} ms."
     )
     election = Text("An election takes two disk writes and two messages: 2 × {disk} + 2 × {slowest} = {ms} ms.")
     lower = Text("A timeout must be longer than both, so it must exceed {ms} ms.")
@@ -76,7 +76,7 @@ class ChooseTimeoutsTexts(Texts):
         "from some unknown day on."
     )
     late_why = Text(
-        "Until that day, any election may fail. Afterward each round has a chance of succeeding. This is partial "
+        "Until that day, any election may fail. After that, each round has a chance of succeeding. This is partial "
         "synchrony, which Raft needs only for progress."
     )
     unbounded = Text("Suppose that the table is wrong, and messages can be delayed for any time.")
@@ -86,8 +86,8 @@ class ChooseTimeoutsTexts(Texts):
     )
     equal = Text("Suppose that all servers always use the same timeout from your range.")
     equal_why = Text(
-        "The adversary can keep the servers in step. They time out together, vote for themselves, and repeat that in "
-        "every term. Nothing unsafe happens."
+        "The adversary can keep the servers in lockstep. They time out together, vote for themselves, and repeat that "
+        "in every term. Nothing unsafe happens."
     )
     majority = Text("Suppose that two of the three servers crash for good.")
     majority_why = Text("One server isn't a majority, so it never wins. It also never commits anything wrong.")
@@ -98,8 +98,8 @@ class ChooseTimeoutsTexts(Texts):
         "always uses a timeout from your range, and the other one twice that timeout."
     )
     staggered_why = Text(
-        "They may split the vote once. Then one times out a whole timeout before the other. That's longer than an "
-        "election takes, so it wins. This requires bounded delays and exact clocks, which Raft doesn't assume."
+        "They may split the vote once. Then one timer expires a full timeout before the other. Elections take less "
+        "time, so that server wins. This requires bounded delays and exact clocks, which Raft doesn't assume."
     )
     watch_silence = Text("Watch the longest silence")
     silence_caption = Text(
@@ -120,7 +120,7 @@ class ChooseTimeoutsTexts(Texts):
         "timing and a majority (§5.6), and safety needs servers that remember what they wrote (Figure 2)."
     )
     hint_step = Text(
-        "Suppose a heartbeat is sent at 0 ms and arrives at {fastest} ms. The next one that arrives may be sent as "
+        "Suppose a heartbeat is sent at 0 ms and arrives at {fastest} ms. The next one to get through may be sent as "
         "late as {sent} ms. What's the latest it can arrive?"
     )
     hint_election = Text(

@@ -58,7 +58,7 @@ class CommitIndexTexts(Texts):
     """The texts of `commit-index`."""
 
     title = Text("How far is it committed?")
-    summary = Text("Move a leader's commitIndex, given what its followers have acknowledged.")
+    summary = Text("Advance a leader's commitIndex based on what its followers have acknowledged.")
     level_1 = Text("Entries from the leader's own term: find the majority.")
     level_2 = Text("A new leader with entries from earlier terms.")
     level_3 = Text("Learners, joint configurations, and a leader that has been replaced.")
@@ -115,7 +115,7 @@ class CommitIndexTexts(Texts):
         "The leader commits the highest index that a majority of the voters has, if that entry is from its own term. "
         "Learners don't count, and a joint configuration needs a majority of each group (§5.4.2, §6)."
     )
-    hint_step = Text("Start at the end of the leader's log, and go back until there is a majority. {count}")
+    hint_step = Text("Go back from the end of the leader's log until a majority has the entry. {count}")
     has_it = Text("has it")
 
 

@@ -74,12 +74,12 @@ class CouldThisHappenTexts(Texts):
 
     hint_look = Text("Take one term at a time. Look at where its entries start in each log and what comes before them.")
     hint_rule = Text(
-        "Terms never decrease along a log. Each term has one leader, so its entries start at one index and follow "
-        "the same prefix everywhere. A majority must have been able to vote for that prefix (§5.2 to §5.4)."
+        "Terms never decrease along a log. Each term has one leader, so its entries start at one index and follow the "
+        "same prefix everywhere. A candidate with that prefix must have been able to win a majority (§5.2 to §5.4)."
     )
     hint_step = Text(
-        "Start with term {term}. In {server}'s log, it begins at index {index}, so its leader won with the entries "
-        "before that. Check the other logs against this."
+        "Start with term {term}. In {server}'s log, it begins at index {index}, so that term's leader had just the "
+        "earlier entries when it won. Check the other logs against this."
     )
     begins = Text("term {term} begins")
 

@@ -65,7 +65,7 @@ class FindTheBugTexts(Texts):
     is_wrong = Text("Line {number} is wrong.")
     are_wrong = Text("The bug is in lines {first} to {last}.")
     also_at = Text("Line {number} counts too, because the bug can also be fixed there.")
-    follows = Text("The code follows a wrong rule: “{title}”.")
+    follows = Text("The code follows an incorrect rule: “{title}”.")
     all_right = Text("The code is correct.")
     harmless = Text("Lines {first} to {last} are unusual, but do no harm here. Selecting one of them counts too.")
     marking = Text("Accept any of these lines: {lines}.")
@@ -88,8 +88,8 @@ class FindTheBugTexts(Texts):
     )
     hint_fields = Text("The request describes the candidate's log with two fields. Find the lines that read them.")
     hint_term = Text(
-        "Start with the term: the request has term {theirs}, and the follower has term {own}. Follow what that does "
-        "to the vote."
+        "Start with the term: the request has term {theirs}, and the follower has term {own}. Work out how that "
+        "affects the vote."
     )
 
 

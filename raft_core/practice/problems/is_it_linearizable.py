@@ -61,19 +61,19 @@ class LinearizableTexts(Texts):
     forward = Text("x was {first} before it was {second}: {earlier} ended before {later} began.")
     backward = Text("But x was {second} after it was {first}: {earlier} ended before {later} began.")
     initial = Text("x was {value} at first.")
-    once = Text("That would take another write of {value}, so no order explains this history.")
-    culprits = Text("Any of these reads is a right answer: {clients}.")
-    marking = Text("Accept any moments within the bars such that every read returns the value of the latest write.")
+    once = Text("That would require another write of {value}, so no order explains this history.")
+    culprits = Text("Any of these reads is a correct answer: {clients}.")
+    marking = Text("Accept any points within the bars, as long as every read returns the value of the latest write.")
     watch = Text("Watch the run behind it")
     caption_valid = Text(
-        "The requests reach the servers in a valid order. The bars also included the time to and from the clients."
+        "The requests reach the servers in a valid order. The bars also included travel time to and from the clients."
     )
     caption_stale = Text(
         "These followers answer reads without asking the leader. {server} is behind and gives {client} a stale value."
     )
 
     hint_look = Text(
-        "Look at the reads. Each value is written only once, so each read tells you which write came last before it."
+        "Look at the reads. Each value is written only once, so each read tells you which write was the most recent."
     )
     hint_rule = Text(
         "If one operation ends before another begins, it takes effect first. Operations that overlap may take effect "

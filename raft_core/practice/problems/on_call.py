@@ -23,7 +23,7 @@ class OnCallType(Texts):
     summary = Text("Find a hidden fault from the metrics alone and fix it.")
     level_1 = Text("Three servers: find the metric that is off.")
     level_2 = Text("Five servers, and causes with similar symptoms.")
-    level_3 = Text("Five servers, and some harmless oddities.")
+    level_3 = Text("Five servers, and some harmless anomalies.")
 
 
 # A challenge finds its key by the topics, so they must be the same in all versions.

@@ -22,8 +22,8 @@ class QuickCheckTexts(Texts):
     title = Text("Quick check")
     summary = Text("Apply the idea of one scenario to a new situation.")
     level_1 = Text("Majorities: crashes and votes.")
-    level_2 = Text("What a log decides: an appointed leader, a lock, and a forced survivor.")
-    level_3 = Text("What a leader counts: rival changes, etcd's rule, and a read index.")
+    level_2 = Text("What the log determines: an appointed leader, a lock, and a forced recovery.")
+    level_3 = Text("What a leader counts: competing changes, etcd's rule, and a read index.")
 
 
 CHECKS: Final[Mapping[str, Callable[[SeededRandom], Problem | None]]] = {

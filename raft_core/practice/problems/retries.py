@@ -66,7 +66,7 @@ class RetriesTexts(Texts):
     again = Text("takes effect again")
     is_new = Text("Entry {index} takes effect: no request from {client} with serial number {serial} has been executed.")
     is_retry = Text(
-        "Entry {index} is skipped: {client}'s session already has serial number {serial}. The client gets the stored "
+        "Entry {index} is skipped: {client}'s session already has serial number {serial}. The client gets the saved "
         "result."
     )
     is_forgotten = Text(

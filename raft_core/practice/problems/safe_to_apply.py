@@ -62,13 +62,13 @@ class SafeToApplyTexts(Texts):
     label = Text("Mark the last safe entry, or 0 if none is safe")
     on_all = Text("Entry {index} is safe: it's on every server, so every leader has it.")
     guarded = Text(
-        "Entry {index} from term {term} is safe. Every majority includes one of {servers}, which refuse every "
+        "Entry {index} from term {term} is safe. Every majority includes one of {servers}, and they won't vote for a "
         "candidate that lacks it. No leader can change that by repairing their logs."
     )
     at_risk = Text("Entry {index} from term {term} is on {servers} and can be lost.")
     wins_now = Text("{server} lacks it and can win now, with votes from {voters}.")
     not_yet = Text("Every server that can win now has it.")
-    repair = Text("{leader} can win, repair {follower}'s log only as far as {log}, and crash.")
+    repair = Text("{leader} can win, repair {follower}'s log only up to {log}, and crash.")
     wins_then = Text("Then {server}, which lacks the entry, can win with votes from {voters}.")
     lacks = Text("can become leader without entry {index} from term {term}")
     watch = Text("Watch entry {index} get lost")
@@ -77,12 +77,12 @@ class SafeToApplyTexts(Texts):
         "A leader repairs part of a log and crashes. Then {server} wins and overwrites entry {index} from term {term}."
     )
 
-    hint_look = Text("Don't count copies yet. Look at the last entry of each log, which decides who can be elected.")
+    hint_look = Text("Don't count copies yet. Look at the last entry of each log, which determines who can be elected.")
     hint_rule = Text(
         "An entry is safe if every server that can ever win has it. A leader overwrites whatever conflicts with its "
         "log, and a repair that stops halfway can let another server win (§5.4)."
     )
-    hint_step = Text("{servers} can win the next election. Find how far their logs agree.")
+    hint_step = Text("{servers} can win the next election. Find the last index where their logs agree.")
     can_win = Text("can win now")
 
 

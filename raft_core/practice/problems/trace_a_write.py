@@ -31,7 +31,7 @@ class TraceAWriteTexts(Texts):
     summary = Text("Follow a write through every disk and decide whether a crash can lose it.")
     level_1 = Text("Three servers: from the request to the reply.")
     level_2 = Text("Five servers, with a follower that is slow or down.")
-    level_3 = Text("A leader with a slow disk, and a crash of only some servers.")
+    level_3 = Text("A leader with a slow disk, and a crash that hits only some servers.")
     question = Text(
         "All logs are equal. At 0 ms, the leader {leader} appends a client's write. It sends the entry while it writes "
         "it to its own disk, and commits as early as Raft allows. Only links and disks take time."
@@ -68,17 +68,17 @@ class TraceAWriteTexts(Texts):
     in_memory = Text("The crash erases the entry from memory on {servers}.")
     not_crashed = Text("On {servers}, the entry is only in memory at {ms} ms, but the disk write continues.")
     why_safe = Text(
-        "After the crash at {ms} ms, {servers} have the entry. They are a majority and refuse every candidate that "
+        "After the crash at {ms} ms, {servers} have the entry. They are a majority and won't vote for a candidate that "
         "lacks it."
     )
     why_either = Text(
         "After the crash at {ms} ms, the entry is only on {servers}. The others are a majority and can elect a leader "
-        "that overwrites it. A leader that has it commits it instead."
+        "that overwrites it. If the new leader has the entry, it commits it instead."
     )
     why_lost = Text("After the crash at {ms} ms, no server has the entry.")
     marking = Text("Accept simultaneous steps in any order, unless one causes the other.")
     watch_write = Text("Watch the write")
-    write_caption = Text("The write without a crash, {factor} times slower. Watch when {leader} commits.")
+    write_caption = Text("This is the write without a crash, slowed down {factor} times. Watch when {leader} commits.")
     watch_loss = Text("Watch the write get lost")
     loss_caption = Text(
         "The crash interrupts the write. {server} is elected without the entry and puts its own entry at that index."
@@ -90,12 +90,11 @@ class TraceAWriteTexts(Texts):
     )
 
     hint_look = Text(
-        "Each server has a time for its link and one for its disk. Write down the time of every step before you "
-        "order them."
+        "Each server has a link delay and a disk delay. Write down the time of every step before you order them."
     )
     hint_rule = Text(
-        "A follower acknowledges only once the entry is on disk. The leader commits once it knows that a majority of "
-        "the disks have it, and its own doesn't have to be one of them. Only what's on disk survives a crash (§5.3, "
+        "A follower acknowledges only once the entry is on disk. The leader commits once it knows that the entry is on "
+        "a majority of the disks, which doesn't have to include its own. Only what's on disk survives a crash (§5.3, "
         "diss. 10.2.1)."
     )
 

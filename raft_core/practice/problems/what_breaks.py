@@ -44,8 +44,8 @@ class WhatBreaksTexts(Texts):
     )
     hint_rule = Text(
         "Doing more can break safety, if a vote or a commit then depends on something false. Doing less can only break "
-        "progress, and only if the same situation can repeat forever. A change is safe if a delay or a crash could "
-        "have the same effect, but it may still stop progress."
+        "progress, and only if the same situation can repeat forever. If a delay or a crash could have the same "
+        "effect, the change is safe, but it may still stop progress."
     )
     hint_step = Text("{trial} {question}")
     hint_safety = Text("Can a vote or a commit then depend on something that isn't true?")

@@ -61,8 +61,8 @@ class WhoCanWinTexts(Texts):
     can_win = Text("can win: {votes} of {count} would vote for it")
     cannot_win = Text("can't win: only {votes} of {count} would vote for it")
     rule = Text(
-        "A candidate needs {needed} of the {count} votes, including its own. A server votes for it unless that "
-        "server's log has a later last term, or the same last term and more entries."
+        "A candidate needs {needed} of the {count} votes, including its own. Another server grants its vote unless its "
+        "own log has a later last term, or the same last term and more entries."
     )
     wins = Text("{server} can win: {voters} would vote for it, and it needs {needed} votes.")
     loses = Text("{server} can't win: only {voters} would vote for it, and it needs {needed} votes.")

@@ -73,9 +73,9 @@ class WhoVotesTexts(Texts):
         "For each server, look at currentTerm first, then at votedFor, and finally at the last entry in its log."
     )
     hint_rule = Text(
-        "A server refuses an earlier term, and a later term clears its vote. It grants the request unless it has "
-        "voted for someone else in that term, or its own log is more up to date: a later last term, or the same one "
-        "and more entries (Figure 2)."
+        "A server refuses an earlier term, and a later term clears its vote. It grants the request unless it has voted "
+        "for someone else in that term or has a more up-to-date log (a later last term, or the same last term and "
+        "more entries). See Figure 2."
     )
     hint_step = Text("Take the servers one at a time. {decision}")
 

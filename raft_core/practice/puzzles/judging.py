@@ -56,7 +56,7 @@ class PuzzleTexts(Texts):
 
     hint_look = Text(
         "Work backward from the goal. Which server must act last, and which votes or entries does it need? Then look "
-        "at the logs and at the cut links."
+        "at the logs and the cut links."
     )
     hint_step = Text("One solution starts with the move “{move}”.")
 

@@ -41,8 +41,8 @@ class Goals(Texts):
         "Make it disappear from every log."
     )
     write_idea = Text(
-        "The write wasn't committed, so a server without it can win. That leader overwrites it in every log that it "
-        "reaches (§5.3). The client was never told that the write succeeded."
+        "The write wasn't committed, so a server without it can win. That leader overwrites the entry on every server "
+        "it can reach (§5.3). The client was never told that the write succeeded."
     )
     shrink = Text(
         "The cluster has lost {servers} for good, and the leader {leader} must be switched off too. "
@@ -100,8 +100,8 @@ class Goals(Texts):
     )
     install = Text("{leader} is the leader, and {server} is behind. Make {leader} send {server} a snapshot.")
     install_idea = Text(
-        "A snapshot replaces only committed entries. The leader sends it only to a follower that needs one of them, "
-        "so it must commit and discard such an entry before that follower gets it (§7)."
+        "A snapshot replaces only committed entries. The leader sends it only to a follower that needs one of them, so "
+        "the leader must commit and discard an entry before that follower receives it (§7)."
     )
 
 

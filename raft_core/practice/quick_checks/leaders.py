@@ -43,11 +43,11 @@ class LeaderTexts(Texts):
         "In a single-server change (dissertation §4.1), the leader uses the new configuration immediately, and needs "
         "{needed} of its {size} voters."
     )
-    etcd_counts = Text("etcd uses it only once the entry is applied, so it needs {needed} of the old {size}.")
+    etcd_counts = Text("etcd waits until the entry is applied, so it needs {needed} of the old {size}.")
     running = Text("{running:voter is|voters are} running and reachable.")
     change_look = Text("Count the voters before the change and after it, and then the ones that can answer.")
     change_rule = Text(
-        "In the dissertation, a change counts as soon as it is in the log. In etcd, it counts once it's applied."
+        "In the dissertation, a change takes effect as soon as it's in the log. In etcd, it must be applied first."
     )
     change_caption = Text("These servers follow the dissertation. {leader} counts the new voters immediately.")
 
@@ -60,10 +60,10 @@ class LeaderTexts(Texts):
     apart = Text("Do the two new configurations have majorities with no server in common?")
     counts = Text("{server} counts {size} voters and needs {needed}.")
     fit = Text("Together the two configurations have {size} servers, enough for two separate majorities.")
-    overlap = Text("Together the two configurations have only {size} servers, so their majorities share one.")
+    overlap = Text("Together the two configurations have only {size} servers, so their majorities overlap.")
     rivals_look = Text("Count each leader's voters, and then the servers that are in either configuration.")
     rivals_rule = Text("Each leader uses the latest configuration in its own log, committed or not (§6).")
-    rivals_caption = Text("Each leader changes one server, and neither knows about the other's change.")
+    rivals_caption = Text("Each leader adds or removes one server, and neither knows about the other's change.")
 
     read = Text(
         "{leader} is the leader of term {term}. {follower} receives a linearizable read, and asks {leader} for a read "
@@ -73,15 +73,15 @@ class LeaderTexts(Texts):
     must_advance = Text("Must {leader}'s commitIndex advance before it can give out a read index?")
     knows = Text("{leader}'s commitIndex has reached an entry from its own term, so it's the read index: {index}.")
     does_not_know = Text(
-        "{leader}'s commitIndex is still at an entry from an earlier term, so it may be behind. It reaches the no-op "
-        "only when a majority's replies have arrived, and the read index is then at least {index}."
+        "{leader}'s commitIndex is still at an entry from an earlier term, so it may be stale. It reaches the no-op "
+        "only after a majority has replied, and the read index is then at least {index}."
     )
     read_look = Text("Find the entry at the leader's commitIndex, and look at its term.")
     read_rule = Text(
         "A leader knows what is committed only once its commitIndex has reached an entry from its own term (§8)."
     )
     read_step = Text("The entry at index {index} is from term {term}.")
-    read_caption = Text("{follower} gets a read index from {leader} and answers once it has applied that far.")
+    read_caption = Text("{follower} gets a read index from {leader}, applies its log that far, and answers.")
 
 
 def _rows(size: int, log: tuple[int, ...], roles: Mapping[int, str], ahead: dict[int, tuple[int, ...]]) -> LogsPicture:

@@ -31,7 +31,7 @@ class LogTexts(Texts):
     bad_choices = Text("Select every running server whose appointment would lose an acknowledged write")
     on_three = Text("The writes up to index {index} are on at least three servers, so they were acknowledged.")
     overwrites = Text("A new leader makes all logs match its own, so picking {servers} would lose one of those writes.")
-    appointment_look = Text("Go through the positions from the right and count the servers that have each write.")
+    appointment_look = Text("Go through the positions from right to left and count the servers that have each write.")
     appointment_rule = Text("A new leader never asks the others what it's missing. Its own log wins.")
     appointment_caption = Text("{server} is appointed and overwrites a write that was acknowledged.")
 
@@ -51,7 +51,7 @@ class LogTexts(Texts):
     disaster_rule = Text(
         "Choose as a voter would: by the term of the last entry first, and then by its index (§5.4.1)."
     )
-    disaster_caption = Text("{server} becomes a cluster of its own and elects itself with its current log.")
+    disaster_caption = Text("{server} becomes a single-server cluster and elects itself with its current log.")
 
     lock = Text(
         "The key p1 is a lock, and starts as “free”. The request “cas p1 A B” sets it to B only if it is A. The leader "
@@ -60,8 +60,8 @@ class LogTexts(Texts):
     committed = Text("Mark the last request that is committed")
     owner = Text("What is p1 after the committed requests?")
     on_two = Text("The requests up to index {index} are on at least two of the three servers, so they are committed.")
-    succeed = Text("In log order, these requests find the value they expect: {indices}. So p1 is {owner}.")
-    lock_look = Text("Count the servers that have each request. Then go through the requests from the left.")
+    succeed = Text("In log order, these requests find their expected value: {indices}. So p1 is {owner}.")
+    lock_look = Text("Count the servers that have each request. Then go through the requests from left to right.")
     lock_rule = Text("Every server executes committed requests in log order. One that expects a different value fails.")
     lock_caption = Text("The requests reach the log one after another, and the committed ones are executed.")
 

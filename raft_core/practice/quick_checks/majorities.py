@@ -37,7 +37,7 @@ class MajorityTexts(Texts):
     commits = Text("Can the write be committed before any server restarts?")
     enough = Text("{running} are running, so the write is committed.")
     too_few = Text("With only {running} running, the write has to wait until more servers are back.")
-    write_caption = Text("{leader} sends the write to the others and counts who has stored it.")
+    write_caption = Text("{leader} sends the write to the others and counts the servers that store it.")
 
     votes = Text(
         "{candidates} are candidates in the same term. Every running server has voted, and all votes arrive. "

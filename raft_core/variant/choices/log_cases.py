@@ -46,7 +46,7 @@ def _decide(case: tuple[int, int], grants: bool, rules: Rules) -> Rules:
     def allows(node: Node, request: RequestVote) -> bool:
         return grants if _case_of(node, request) == case else others.left_out or others.condition(node, request)
 
-    question = "Does the rule allow a vote for such a log?"
+    question = "Does the rule allow voting for a candidate with this log?"
     clause = Clause("up_to_date", "5.4.1", question, allows, _LAST_ENTRIES, _LAST_ENTRIES, objection=_objection)
     return replace(rules, may_grant_vote=with_clause(rules.may_grant_vote, clause))
 

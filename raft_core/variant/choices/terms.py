@@ -26,7 +26,7 @@ def _take_term_from_log(rules: Rules) -> Rules:
         saved = rules.survives_restart.pick(node, disk)
         return Durable(saved.log.last_term, saved.voted_for, saved.log, saved.snapshot)
 
-    says = "votedFor {value.voted_for_name} and the log up to {value.log.last_index}; the term is its last entry's"
+    says = "votedFor {value.voted_for_name} and the log up to {value.log.last_index}; its term is the last entry's"
     return replace(rules, survives_restart=choosing(rules.survives_restart, with_last_term, says))
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from dataclasses import KW_ONLY, dataclass, field, replace
+from dataclasses import dataclass, field, replace
 from operator import attrgetter
 from pathlib import Path
 from typing import Any, Final, Literal
@@ -155,7 +155,6 @@ class Step:
     notes: str  # for the presenter
     remember: Remembered
     acts: tuple[StepAction, ...] = ()
-    _: KW_ONLY
     task: Guided | OpenEnded | InTurns = Guided()
     playback: Playback = Playback()
     layout: StepLayout = StepLayout()
@@ -179,7 +178,7 @@ class Step:
 def _group_earlier_fields(args: tuple[Any, ...], kwargs: dict[str, Any]) -> dict[str, Any]:
     """Convert the arguments of a call that was written for the released `Step`, which had no parts."""
     later = ("pace", "shows", "begins_us", "claims", "views", "targets", "gestures", "solution")
-    given = dict(zip((*Step.__match_args__, *later), args, strict=False), **kwargs)
+    given = dict(zip((*Step.__match_args__[:12], *later), args, strict=False), **kwargs)
     for part, blank in (("playback", Playback()), ("layout", StepLayout())):
         if values := {name: given.pop(name) for name in blank.__match_args__ if name in given}:
             given[part] = replace(given.get(part, blank), **values)

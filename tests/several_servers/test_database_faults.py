@@ -75,7 +75,7 @@ def test_a_failover_ends_only_the_lease_of_a_server_whose_writes_it_has_lost(pos
         pretend_old_connection(watcher)
         assert "slow" not in [each.address for each in leases.servers()]
         primary.start()
-    assert "lacks confirmed writes" in next(each.why for each in caplog.records if each.msg == "lease lost")
+    assert "lacks acknowledged writes" in next(each.why for each in caplog.records if each.msg == "lease lost")
 
 
 def test_server_whose_fencing_number_was_given_to_another_cannot_write(database):

@@ -254,7 +254,7 @@ def test_skipping_an_action_warns_once(page: Page, server: Server) -> None:
 
 def test_read_on_scrolls_to_a_hidden_conclusion(new_context: NewContext, server: Server) -> None:
     # One press scrolls by at most one page, and at this height the text has two.
-    page = new_context(390, 610).new_page()
+    page = new_context(390, 640).new_page()
     lab = Lab(page).open(server.url + RUNBOOK)
     read_on(lab, steps=2)
     lab.settle(lab.lesson)

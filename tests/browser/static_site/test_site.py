@@ -252,6 +252,7 @@ def test_why_is_answered_and_the_run_is_repeated_without_an_action(page, host):
     lab.inspector.get_by_role("button", name="What if I hadn't? S2 crashed.").click()
     expect(lab.situation).to_have_text("This is how the run ends without the crash.")
     expect(lab.headline).to_contain_text("wins the election for term 1.")
+    page.get_by_role("button", name="Keep it").click()
     expect(page.get_by_role("button", name="Play it")).to_be_enabled()
 
 

@@ -140,7 +140,9 @@ def replay(grader: Packed[Grader], sources: Sequence[Source]) -> Packed[list[Res
     return Packed.of([grade_one(unpacked, source) for source in sources])
 
 
-def grades(replayed: Replayed, choices: Choices, language: str, titles: Mapping[str, tuple[str, str]]) -> bytes:
+def grades(
+    replayed: Replayed, choices: Choices, language: str, titles: Mapping[str, tuple[str, str]] | None = None
+) -> bytes:
     """Return the page's table as JSON. `titles` has the translated titles of each scenario's lesson and of itself."""
     everything = replayed.unpack(choices)
     counted = _counted(everything, choices)
@@ -151,7 +153,8 @@ def grades(replayed: Replayed, choices: Choices, language: str, titles: Mapping[
         _problem_percent(everything, choices),
     )
     for column in document["scenarios"]:
-        column["lesson"], column["title"] = titles.get(column["id"], (column["lesson"], column["title"]))
+        if titles and column["id"] in titles:
+            column["lesson"], column["title"] = titles[column["id"]]
     document["notes"] += replayed.notes
     if not choices.scenario and everything.lecture is None:
         left_out = (each for each in document["scenarios"] if each["students"] and not each["counts"])

@@ -249,7 +249,7 @@ def homework(site: Site, path: Path) -> None:
         student.get_by_role("button", name="Begin").click()
         student.get_by_role("link", name="Start: Leader election").click()
         answer(student, option)
-        student.get_by_role("button", name="timer run out").click()
+        student.get_by_role("button", name="timer expire").click()
         student.get_by_role("button", name=re.compile("^S4.*candidate")).wait_for()
         if option == RIGHT and hands_in:
             student.get_by_role("button", name="Next", exact=True).click()
@@ -297,7 +297,7 @@ def teach_course(site: Site) -> tuple[Page, Page]:
     page.goto(page.get_by_role("link", name="Open the lab").get_attribute("href") or "")
     page.get_by_role("button", name="Close the vote").click()
     page.get_by_role("button", name="Show the outcome").click()
-    page.get_by_role("button", name="timer run out").click()
+    page.get_by_role("button", name="timer expire").click()
     page.get_by_role("button", name=re.compile("^S4.*candidate")).wait_for()
     site.post(page, f"/api/classes/{dashboard_url.rpartition('#')[2]}/end")
 
@@ -344,7 +344,7 @@ def writing_material(site: Site, path: Path) -> None:
     ]
     options = [
         {"text": "Yes", "condition": "committed.x = 1", "feedback": "Three of five servers are a majority (§5.3)."},
-        {"text": "No", "condition": "otherwise", "feedback": "A leader does not wait for every server."},
+        {"text": "No", "condition": "otherwise", "feedback": "A leader doesn't wait for every server."},
     ]
     question = {"prompt": "Will the write x = 1 commit?", "is_fixed": False, "answer": 1, "options": options}
     text = "Two of the five servers will crash before a client writes."

@@ -95,7 +95,7 @@ class Found(Texts):
     commit_index_went_back = Text("{server}'s commitIndex decreased from {old} to {new}.")
     commit_index_beyond_log = Text("{server}'s commitIndex is {commit}, but its log ends at {last}.")
     committed_old_term_by_counting = Text(
-        "{server} leads term {term} and committed index {index}, from term {entry_term}, by counting copies."
+        "{server}, the leader of term {term}, committed entry {index} from term {entry_term} by counting copies."
     )
     removed_committed_entry = Text("{server} removed the entry at index {index} while its commitIndex was {commit}.")
     snapshot_took_commit_index_back = Text(

@@ -29,7 +29,7 @@ class Events(Texts):
     appended = Text("{server} added {indices} to its log.")
     removed = Text("{server} discarded {indices}.")
     refused_entries = Text("{server} refused {leader}'s entries.")
-    learned_match = Text("{server} learned that {follower} holds its log up to index {match_index}.")
+    learned_match = Text("{server} learned that {follower}'s log matches its own up to index {match_index}.")
     committed = Text("{server} committed {indices}.")
     knows_committed = Text("{server} marked {indices} as committed.")
     applied = Text("{server} applied {indices}.")

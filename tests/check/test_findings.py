@@ -45,7 +45,7 @@ WORDS: Final = {
     ),
     "own_term_commit": (
         "counts_old_terms",
-        "S1 leads term 3 and committed index 1, from term 1, by counting copies.",
+        "S1, the leader of term 3, committed entry 1 from term 1 by counting copies.",
     ),
     "monotonic_commit": ("commit_goes_back", "S1's commitIndex decreased from 2 to 1."),
     "monotonic_term": ("forgets_term", "S2 restarted in term 0, but its disk had term 1."),

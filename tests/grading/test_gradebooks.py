@@ -85,7 +85,7 @@ def test_unknown_assignment_warns_and_suggests_the_closest_name(
     assert main([*command, "--assignment", "The Raft algoritm"]) == 0
     said = capsys.readouterr()
     assert grades(said.out) == ["15"]
-    assert "no assignment 'The Raft algoritm', so Canvas will create it" in said.err
+    assert "no assignment named 'The Raft algoritm', so Canvas will create it" in said.err
     assert "did you mean 'The Raft algorithm'?" in said.err
 
 

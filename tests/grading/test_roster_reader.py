@@ -164,8 +164,8 @@ def test_other_words_are_not_taken_for_a_status():
 def test_ignored_columns_of_names_and_ids_are_pointed_out():
     rows = "Ada Lovelace,P0041001,Addie,Pat Adviser,2026-12-01,87\nBen Stone,P0041002,Benny,Pat Adviser,2026-12-02,91\n"
     assert parse_roster("Name,Perm,Nickname,Advisor Name,Added,Score\n" + rows).notes == [
-        "the column “Perm” looks like IDs, but is ignored",
-        "the column “Nickname” looks like names, but is ignored",
+        "the “Perm” column looks like IDs, but is ignored",
+        "the “Nickname” column looks like names, but is ignored",
     ]
 
 

@@ -39,8 +39,8 @@ def test_judge_agrees_with_counting_on_every_plan_of_three_steps(problem):
 @pytest.mark.parametrize(
     ("text", "says", "mistake"),
     [
-        ("add 4, remove 2", "Step 1 makes S1, S2, S3 and S4 the voters", "relies-on-empty-voter"),
-        ("learn 4, remove 2, promote 4", "Step 2 makes S1 and S3 the voters", "changes-in-any-order"),
+        ("add 4, remove 2", "Step 1 changes the voters to S1, S2, S3 and S4", "relies-on-empty-voter"),
+        ("learn 4, remove 2, promote 4", "Step 2 changes the voters to S1 and S3", "changes-in-any-order"),
         ("learn 4, promote 4, remove 1", "Step 3 removes the leader", "removes-the-leader"),
         ("reconfigure 134", "Step 1 starts joint consensus", "relies-on-empty-voter"),
         ("reconfigure 13", "Step 1 starts joint consensus", "one-joint-majority"),

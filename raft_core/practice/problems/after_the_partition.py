@@ -93,7 +93,7 @@ class AfterThePartitionTexts(Texts):
     watch_kept = Text("Watch entry {index} from term {term} survive")
     watch_lost = Text("Watch entry {index} from term {term} get lost")
     kept_caption = Text("The partition heals, and {server} leads. Entry {index} from term {term} ends up in every log.")
-    lost_caption = Text("The partition heals, and {server} leads. No log keeps entry {index} from term {term}.")
+    lost_caption = Text("The partition heals, and {server} is the leader. No log has entry {index} from term {term}.")
 
     hint_sides_look = Text(
         "Look at the roles, not at the logs. Count all voters in the cluster, and then the running voters on each side."

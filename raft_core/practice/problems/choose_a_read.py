@@ -104,7 +104,7 @@ class ChooseAReadTexts(Texts):
         "its rate. Read-index waits for a round trip to a majority instead. Both need a commit in the leader's term "
         "(diss. 6.4)."
     )
-    hint_lease = Text("In real time, S1's lease can last {lease} s. Compute each promise in the same way and compare.")
+    hint_lease = Text("In real time, S1's lease can last {lease} s. Work out how long each promise lasts and compare.")
     hint_follower = Text("{server} must answer, which leaves two options. Decide whether its own state is good enough.")
 
 

@@ -212,4 +212,6 @@ def test_a_problem_and_its_feedback_fit_a_laptop_and_the_replay_lists_the_commit
     expect(page.get_by_text("S3 is the leader.").first).to_be_visible()
     page.locator("[data-does=watch]").click()
     story = page.locator(".demonstration-story li")
-    expect(story).to_contain_text(["S1 holds its log", "S2 holds its log", "S3 committed"], timeout=60_000)
+    expect(story).to_contain_text(
+        ["S1's log matches its own", "S2's log matches its own", "S3 committed"], timeout=60_000
+    )

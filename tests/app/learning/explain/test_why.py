@@ -122,7 +122,7 @@ def test_position_zero_is_explained(make_settings: MakeSettings) -> None:
         (("crash S1", "restart S1"), "S1 restarted from its disk."),
         (("client c1 put x 1",), "The client asked to write x = 1."),
         (("set variant=votes_for_any_log",), "A rule was changed: “Votes without comparing logs”."),
-        (("set loss=10%",), "The setting loss is now 10%."),
+        (("set loss=10%",), "The loss setting is now 10%."),
         (("timeout S4",), "S4 asks for votes in term 1."),
     ],
 )

@@ -92,7 +92,7 @@ def test_re_added_server_is_not_reported_as_wiped() -> None:
     added = positions(outcome, happened.ConfigurationAppended, 1)[-1]
     later = [why(outcome, position) for position in range(added, outcome.branch.last_position + 1)]
     assert not [told for told in later if "lost its disk" in told.text]
-    assert [told for told in later if told.headline.startswith("S1 learned that S3 holds its log")]
+    assert [told for told in later if told.headline.startswith("S1 learned that S3's log matches its own")]
 
 
 def test_hung_or_full_disk_is_explained() -> None:

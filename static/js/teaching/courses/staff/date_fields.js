@@ -114,7 +114,7 @@ export function dateFields(dates, isNew) {
             required: true,
           }),
         dateField(t("Closes"), state, "closes", {
-          hint: t("No work is accepted after this. If empty, it stays open."),
+          hint: t("No work is accepted after this time. Leave it empty to keep the assignment open."),
         }),
       ),
       dates.kind === "project" &&

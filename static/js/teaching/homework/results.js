@@ -287,7 +287,7 @@ function drawShares({ shares, autograder, ...known }) {
   return muted([
     t("What counts: {parts}.", { parts: describeParts(shares) }),
     " ",
-    differs && t("The autograder has no generated problems, so its {total} points are for {parts}.", {
+    differs && t("The autograder has no generated problems, so it divides its {total} points differently: {parts}.", {
       total: shownPoints(autograder.total),
       parts: describeParts(autograder),
     }),

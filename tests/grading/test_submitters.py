@@ -40,7 +40,10 @@ def test_each_student_gets_exactly_their_own_points_or_a_notice(tmp_path, first)
         }
         for student in (each for each in made.students if not each.is_damaged):
             sheets = [each for each in grades.book.sheets if student.rooms & {one.room for one in each.results}]
-            assert all({one.room for one in each.results} <= student.rooms for each in sheets), about
+            for sheet in sheets:
+                # A damaged file has no room, and can count for the wrong student only if the instructor is asked.
+                allowed = student.rooms | ({""} if sheet.student in noticed else set())
+                assert {one.room for one in sheet.results} <= allowed, about
             is_exact = [each.score for each in sheets] == [student.points] * student.members
             assert is_exact or {each.student for each in sheets} <= noticed, about
 
@@ -106,6 +109,19 @@ def test_one_submission_that_may_be_two_students_can_be_separated(tmp_path, file
 )
 def test_plain_traces_count_for_their_outermost_names(tmp_path, paths, students):
     assert sorted(points(grades_of(tmp_path, {path: trace(path) for path in paths}, is_from_mac=True))) == students
+
+
+@pytest.mark.parametrize(
+    ("paths", "students"),
+    [
+        (["lab_3_12_work.html", "lab_3_14_work.html", "hw_1_2_x.html"], ["Ann Lee", "Wei Wang", "王伟"]),
+        (["leeann_1_7_x.html", "wangw_2_8_x.html", "wangwei_3_9_x.html"], ["leeann", "wangw", "wangwei"]),
+        (["liming_4101_7_x.html", "zhaoyu_4102_8_x.html", "sunli_4103_9_x.html"], ["liming", "sunli", "zhaoyu"]),
+    ],
+)
+def test_small_numbers_are_from_canvas_only_if_a_typed_name_agrees(tmp_path, paths, students):
+    files = {path: page(name, path) for path, name in zip(paths, ("Ann Lee", "Wei Wang", "王伟"), strict=True)}
+    assert sorted(points(grades_of(tmp_path, files))) == students
 
 
 def test_a_chinese_name_from_moodle_is_found_on_the_roster(tmp_path):

@@ -25,6 +25,8 @@ DATE: Final = re.compile(r"20\d\d_\d\d?|\d\d?_\d\d?_20\d\d|20\d\d[01]\d[0-3]\d_\
 """The start of a date or a time that looks like those two numbers."""
 MOODLE: Final = re.compile(r"(?P<name>.+?)(_(?P<number>\d+))?_assignsubmission_(file|onlinetext).*", re.DOTALL)
 """Folder or file names in Moodle's *Download all submissions* archive. The default group has no number."""
+MAX_EXERCISE_NUMBER: Final = 20
+"""A number up to this in a file's name is more likely that of an exercise than a student's ID."""
 MAX_METADATA_BYTES: Final = 32 * 1024 * 1024
 
 
@@ -91,6 +93,8 @@ def _canvas(entries: _Entries, folder: tuple[str, ...], *, has_siblings: bool) -
         return {}
     if len(prefixes) == 1 and not _is_one_name(prefixes.pop(), typed):
         return {}
+    if _are_numbered_exercises(plausible, entries):
+        return {}
     # A single folder, or a single archive that was passed in, holds the whole class.
     if len(entries) == 1 and not all(file.is_file_at(len(folder)) for file in files):
         return {}
@@ -113,7 +117,22 @@ def _is_date(found: re.Match[str]) -> bool:
 
 def _is_one_name(prefix: str, typed: set[str]) -> bool:
     """Return whether a prefix that all files share can be a student's name, and is not a word such as `homework`."""
-    return len(typed) <= 1 or all(any(word in prefix for word in name_words(Person(name))) for name in typed)
+    return len(typed) <= 1 or all(_has_name(prefix, name) for name in typed)
+
+
+def _are_numbered_exercises(matches: Sequence[re.Match[str]], entries: _Entries) -> bool:
+    """Return whether files are named like `lab_3_12_work`: with small numbers, and never after the name on them."""
+    if not all(each.re is CANVAS and int(each["id"]) <= MAX_EXERCISE_NUMBER for each in matches):
+        return False
+    files = {Path(entry).name: inside for entry, inside in entries.items()}
+    typed = [(each["name"], file.author) for each in matches for file in files[each.string] if file.author]
+    return bool(typed) and not any(_has_name(prefix, name) for prefix, name in typed)
+
+
+def _has_name(prefix: str, name: str) -> bool:
+    """Return whether a file's prefix contains a word of a name, regardless of case and accents."""
+    letters = "".join(sorted(name_words(Person(prefix))))
+    return any(word in letters for word in name_words(Person(name)))
 
 
 def _canvas_record(found: re.Match[str], folder: tuple[str, ...]) -> PlatformRecord:

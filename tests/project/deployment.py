@@ -46,8 +46,9 @@ def nginx_command(folder, config, replacements):
     subprocess.run(request, cwd=folder, check=True, capture_output=True)
     temporary = " ".join(f"{kind}_temp_path {kind};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
     for old, new in {"/var/log/nginx/": "", "\nhttp {": f"\nhttp {{ {temporary}", **replacements}.items():
-        assert old in config
-        config = config.replace(old, new)
+        # A free port that was filled in before may begin with the digits of one in the example.
+        config, count = re.subn(re.escape(old) + r"(?!(?<=\d)\d)", lambda _, new=new: new, config)
+        assert count, old
     (folder / "nginx.conf").write_text(config, encoding="utf-8")
     in_foreground = "daemon off; master_process off; pid nginx.pid;"
     return [nginx, "-p", folder, "-c", "nginx.conf", "-e", "stderr", "-g", in_foreground]

@@ -107,7 +107,7 @@ def check_title(session, step):
     claim = Claim(session, CausalMoment(step.position, step.time_us, "action", says))
     assert "variant" not in says
     assert not re.search(r"\b(put|get|append) [xy]\b", says)
-    if says.key.startswith(("links.", "moments.")) and says.key not in ("links.many_healed", "moments.by_hand"):
+    if says.key.startswith(("links.", "moments.")) and says.key != "links.many_healed":
         assert check_network(claim) is not NotImplemented or check_origin(claim) is not NotImplemented, says.key
 
 
@@ -314,6 +314,11 @@ def check_origin(claim):
             assert not claim.world.settings.variant
         case "moments.heartbeat_by_hand":
             assert claim.moment.directive == f"heartbeat {claim.server.node.name}"
+        case "moments.delivered":
+            message = claim.step.cause.flight.message
+            assert (message.source, message.target) == (claim.first("source").id, claim.first("target").id)
+        case "moments.no_change":
+            assert not claim.step.events
         case "moments.set_up":
             assert claim.moment.position == 0
         case "moments.unknown":

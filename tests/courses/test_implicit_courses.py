@@ -67,7 +67,7 @@ def test_corrections_and_excuses_reach_the_student_and_the_exports(homework):
         "S1": "7",
         "S2": "EX",
     }
-    assert "of 2 students are not included" in grades(term.owner, homework, "totals")["notes"][0]
+    assert "for 2 students aren't included" in grades(term.owner, homework, "totals")["notes"][0]
 
 
 def test_the_earlier_routes_record_the_old_scores(homework):

@@ -87,7 +87,7 @@ def test_student_is_told_at_once_that_nothing_can_be_run(project):
     for source in ({}, {"README.md": "Soon"}, {"README": "Soon", "notes.txt": ""}):
         assert "my_raft.py" in project.hand_in(ada, report("talk"), source, 422)["says"]
     assert project.term.column()["Ada Lovelace"] == "none"
-    assert "none of" in project.hand_in(ada, report("talk"), {"raft.js": "code"})["warning"]
+    assert "doesn't contain any of" in project.hand_in(ada, report("talk"), {"raft.js": "code"})["warning"]
     assert project.hand_in(ada, report("talk"), {"folder/my_raft.py": "code"})["warning"] == ""
 
 

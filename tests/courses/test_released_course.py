@@ -3,6 +3,8 @@
 `tools/golden_data` recorded the archive with that release.
 """
 
+import json
+
 import pytest
 
 from tests.app.classmates import person
@@ -14,6 +16,8 @@ pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("replay_cache")]
 
 CELL = ("status", "points", "late", "extended", "corrected", "self_reported")
 SETTINGS = ("id", "kind", "title", "state", "opens", "due", "closes", "late_per_day", "weights", "possible")
+REWORDED = {"confirmed": "acknowledged", "confirms": "acknowledges", "does not": "doesn't", "as long": "same length"}
+"""The wording that has changed since. Only texts that a release stored with the work keep the old one."""
 
 
 @pytest.fixture
@@ -35,6 +39,13 @@ def students(expected, term):
     for name, who in found.items():
         who.client.cookies = expected["course"]["cookies"][name]
     return found
+
+
+def reworded(document):
+    text = json.dumps({name: document[name] for name in document.keys() & {"says", "why", "first_rule", "mistakes"}})
+    for old, new in REWORDED.items():
+        text = text.replace(old, new)
+    return document | json.loads(text.replace(" a acknowledged", " an acknowledged"))
 
 
 def grades_in(gradebook):
@@ -98,6 +109,6 @@ def test_merged_students_keep_their_points_and_tries(expected, term):
     rounds = term.owner.ask("GET", f"{term.path}/understanding")["rounds"]
     for summary, before in zip(rounds, then["rounds"], strict=True):
         for mistake, old in zip(summary["mistakes"], before["mistakes"], strict=True):
-            assert mistake.items() >= old.items()
+            assert mistake.items() >= old.items() or mistake.items() >= reworded(old).items()
         for row, old in zip(summary["students"], before["students"], strict=True):
-            assert row.items() >= old.items()
+            assert row.items() >= old.items() or row.items() >= reworded(old).items()

@@ -67,7 +67,7 @@ def test_elections_before_the_first_leader_are_not_blamed_on_heartbeats():
     assert "drew the same election timeouts" in failure(TICKING.build(in_step), "somebody leads").cause.says
     nearly = "election=150_000 + int(self.me[1]) * (20_000 if self.term > 11 else 1),"
     check = failure(PLAIN.build(changed("election=self.election_timeout,", nearly)), "somebody leads")
-    assert "Terms with an election after that: 0. Earlier terms in which several servers were" in check.says
+    assert "Terms with an election after that: 0. Earlier terms with several candidates:" in check.says
     assert "heartbeat" not in check.says
 
 

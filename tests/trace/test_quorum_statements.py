@@ -117,13 +117,13 @@ def check_leader(world, server, said, seen):
         return
     for shown in {one["index"]: one for one in (first, committable, said["ring"]) if one}.values():
         check_tally(world, server, shown)
-    assert ("cannot commit it" in says) == first["blocked"]
+    assert ("can't commit it" in says) == first["blocked"]
     if committable is not None:
         missing = [group["needed"] - group["yes"] for group in committable["groups"]]
-        assert ("both groups" in says) == (len(missing) == 2 and max(missing) > 0)
+        assert ("each group of voters" in says) == (len(missing) == 2 and max(missing) > 0)
         if len(missing) == 1 and missing[0] > 0:
             assert says.endswith(
-                "One more copy commits it." if missing == [1] else f"{missing[0]} more copies commit it."
+                "One more copy will commit it." if missing == [1] else f"{missing[0]} more copies will commit it."
             )
     seen["old term"] += first["blocked"]
     seen["old term counted"] += not first["blocked"] and node.log.term_at(first["index"]) < node.current_term

@@ -107,7 +107,7 @@ def test_each_action_works_with_the_keyboard_alone(page: Page, server: Server) -
     choose("Cut off")
     expect(stage.side("S5")).to_be_visible()
     page.keyboard.press("ArrowLeft")
-    choose("Move to S5\N{RIGHT SINGLE QUOTATION MARK}s side")
+    choose("Move to S5's side")
     expect(stage.side("S4", "S5")).to_be_visible()
     page.keyboard.press("Shift+H")
     expect(stage.root.locator(".region")).to_have_count(0)

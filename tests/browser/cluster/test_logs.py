@@ -65,7 +65,7 @@ def test_an_offline_page_has_the_band_and_the_repeat(page, server, tmp_path):
     lab.open(lab.save(download.value, tmp_path).as_uri())
     page.keyboard.press("End")
     expect(lab.cell("S1", "x=1 #1", "stored, committed in fact")).to_be_visible()
-    expect(lab.cell("S2", "x=1 #1 again", "applied, a repeat")).to_be_visible()
+    expect(lab.cell("S2", "x=1 #1 again", "applied, a retry of the request at index 2")).to_be_visible()
 
 
 def test_match_index_and_next_index_appear_only_for_a_selected_leader(page, server):

@@ -77,7 +77,7 @@ def test_play_pressed_right_after_an_answer_takes_effect(page: Page, server: Ser
     skip.wait_for()
     network.hold()
     skip.click()
-    lab.time.get_by_role("button", name=re.compile("^Play")).click(force=True)
+    lab.time.get_by_role("button", name="Answer the question before you play").click(force=True)
     network.release()
     expect(lab.pause).to_be_visible()
 

@@ -97,7 +97,7 @@ def test_students_and_strangers_cannot_open_the_dashboard(
     stranger.goto(page.url)
     expect(stranger.get_by_role("heading", name="Someone else is running this lecture")).to_be_visible()
     stranger.goto(amara.page.url)
-    expect(stranger.get_by_text("You aren't in this lecture.")).to_be_visible()
+    expect(stranger.get_by_text("You're not in this lecture")).to_be_visible()
     expect(stranger.get_by_role("link", name="Join a lecture")).to_have_attribute("href", "/join")
     stranger.goto("about:blank")
     stranger.goto(f"{server.url}/class#nothing")

@@ -371,14 +371,14 @@ def test_a_paused_action_can_be_resumed_from_the_past(page: Page, server: Server
     # At the lowest speed, the action is still playing when the key is pressed.
     for key in "---":
         page.keyboard.press(key)
-    lab.lesson.get_by_role("button", name="Let S1 lead").click()
+    lab.lesson.get_by_role("button", name="Elect S1").click()
     expect(lab.lesson.locator(".act.goes")).to_be_visible()
     page.keyboard.press("Home")
     following = lab.lesson.locator(".act.next")
     expect(following).to_have_text("Go on: see what follows")
     page.keyboard.press("0")
     lab.lesson.get_by_role("button", name="Go on", exact=True).click()
-    expect(lab.lesson.get_by_role("button", name="Done: Let S1 lead")).to_be_visible()
+    expect(lab.lesson.get_by_role("button", name="Done: Elect S1")).to_be_visible()
     expect(following).to_contain_text("Cut S3 off")
 
 

@@ -94,7 +94,7 @@ def test_a_counterexample_is_found_and_can_be_played(lab: Lab, rules: Locator) -
     way(rules, "Forgets its vote in a crash", "forgets vote crash").get_by_role("button", name="Find a break").click()
     found = rules.get_by_role("region", name="Find a break")
     expect(found.get_by_text("Election Safety breaks")).to_be_visible()
-    expect(found.get_by_text(re.compile(r"\d+ interventions?\. It is branch A\."))).to_be_visible()
+    expect(found.get_by_text(re.compile(r"\d+ interventions?\. See branch A\."))).to_be_visible()
     expect(lab.picker).to_have_text(re.compile("A: Forgets its vote in a crash"))
     # The new branch opens at its start, before the violation.
     lab.expect_event(0)

@@ -114,7 +114,7 @@ def test_a_shared_link_opens_the_same_position(lab: Lab, new_context: NewContext
 
 @pytest.mark.parametrize(
     ("fragment", "says"),
-    [("#open=2.abc", "a newer version"), ("#open=1.???", "damaged"), ("#open=1.abcd", "damaged")],
+    [("#open=2.abc", "a newer version"), ("#open=1.???", "link is broken"), ("#open=1.abcd", "link is broken")],
 )
 def test_an_invalid_link_shows_an_error(page: Page, server: Server, fragment: str, says: str) -> None:
     page.goto(f"{server.url}/lab{fragment}")

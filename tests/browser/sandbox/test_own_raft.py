@@ -114,7 +114,7 @@ def test_the_command_in_a_report_opens_the_failure_to_play_on(page: Page, tmp_pa
             process.terminate()
     [log] = tmp_path.glob("*.jsonl")
     main(["import", str(log), "--check", "--out", str(tmp_path / "page.html")])
-    assert "the run failed a test: S1 leads S3's term" in capsys.readouterr().out
+    assert "the run failed a test: S1 is the leader of S3's term" in capsys.readouterr().out
     page.goto((tmp_path / "page.html").as_uri())
-    expect(page.get_by_text("This run failed a test. S1 leads S3's term")).to_be_visible()
+    expect(page.get_by_text("This run failed a test. S1 is the leader of S3's term")).to_be_visible()
     expect(page.get_by_text("can be checked here hold")).to_have_count(0)

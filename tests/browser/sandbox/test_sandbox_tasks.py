@@ -142,6 +142,11 @@ def test_every_suggested_task_can_be_completed(page: Page, server: Server) -> No
     lab.stage.get_by_role("button", name="Back to the cluster").click()
     done(lab, "Compare two branches")
 
+    lab.time.locator(".fbar.down").last.click(force=True)
+    lab.time.get_by_role("button", name="Earlier or later?").click()
+    page.get_by_role("region", name="Earlier or later?").get_by_role("button", name="Close").click()
+    done(lab, "Move a fault in time")
+
     lab.top.get_by_role("button", name="Break a rule").click()
     rules = page.get_by_role("region", name="Rules")
     rules.get_by_text("Vote at most once per term.").click()

@@ -19,7 +19,7 @@ def test_a_folded_view_opens_with_one_click_or_when_it_is_needed(page: Page, kin
     lab = Lab(page).open(f"{kinds.url}/lab?lesson=every-kind&scenario=pick-a-server")
     lanes = lab.time.get_by_text("Faults", exact=True)
     panel = lab.inspector.get_by_role("tabpanel")
-    expect(lab.play.or_(lab.time.get_by_role("button", name=re.compile("^Play, ")))).to_be_visible()
+    expect(lab.play.or_(lab.time.get_by_role("button", name="Answer the question before you play"))).to_be_visible()
     expect(lanes).to_be_hidden()
     expect(panel).to_be_hidden()
     lab.unfold("Timeline")

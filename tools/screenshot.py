@@ -110,9 +110,8 @@ class Site:
 
 
 def lab(site: Site, path: Path) -> None:
-    """Show two leaders, and the card of a server."""
+    """Show two leaders, and the list of what happened."""
     page = site.open_lab(LAB_SCRIPT)
-    page.locator("#stage").get_by_role("button", name=re.compile("^S3, ")).first.click()
     page.wait_for_timeout(ANIMATION_MS)
     page.screenshot(path=path)
 
@@ -213,7 +212,7 @@ def own_raft(site: Site, path: Path) -> None:
 
 def dashboard(site: Site, path: Path) -> None:
     """Show a class during a vote, with one hand raised."""
-    page = site.new_instructor(height=1040)
+    page = site.new_instructor(height=960)
     created = site.post(page, "/api/classes", title="Lecture 3", name="Instructor", lesson=LESSON, scenario=SCENARIO)
     for name, option in zip(STUDENTS, (RIGHT, WRONG, RIGHT, None, RIGHT, WRONG), strict=True):
         student = site.new_user()
@@ -231,7 +230,7 @@ def dashboard(site: Site, path: Path) -> None:
 
 def homework(site: Site, path: Path) -> None:
     """Show the results of homework: three students have handed in, one is at work, and two have not started."""
-    page = site.new_instructor(height=500)
+    page = site.new_instructor(height=560)
     due = (datetime.now(UTC) + timedelta(days=7)).replace(hour=18, minute=0, second=0)
     created = site.post(
         page,

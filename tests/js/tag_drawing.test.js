@@ -47,3 +47,13 @@ Deno.test("a small tag says Follower unless it has something else to say", () =>
 Deno.test("a removed server says so even without reserved space", () => {
   assert.deepEqual(rowsOf({ role: ["Removed"], isPlain: false, isRemoved: true }, {}, { lines: -1 }), ["Removed"]);
 });
+
+Deno.test("without reserved space, an optional commit index gives way to a close neighbor", () => {
+  /** @type {(isOptional: boolean, y: number) => string[]} */
+  const rowsWith = (isOptional, y) => {
+    const spots = new Map([["S1", SPOT], ["S2", { ...SPOT, id: "S2", y: SPOT.y + y }]]);
+    const ring = { lines: -1, body: 8, timer: 13, spots };
+    return rowsOf({ lines: [{ look: "commit", wordings: ["commit 3"], isOptional }] }, {}, ring);
+  };
+  assert.deepEqual([rowsWith(true, 28), rowsWith(true, 60), rowsWith(false, 28)], [[], ["commit 3"], ["commit 3"]]);
+});

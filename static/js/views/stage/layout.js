@@ -8,7 +8,7 @@
 /** @import { Audience, Size } from "./sizes.js" */
 
 import { partitionKey, seatArranged } from "./arranged.js";
-import { boxAround, grown, overlaps, union } from "./geometry.js";
+import { boxAround, clamp, distance, grown, overlaps, union } from "./geometry.js";
 import { placesOf } from "./places.js";
 import { arrangementsOf, seat } from "./seating.js";
 import { sizesFor } from "./sizes.js";
@@ -150,7 +150,11 @@ export function ringLayout(ids, sides, space) {
   const sizeOf = (/** @type {Box} */ box) => (box.right - box.left) * (box.bottom - box.top) ** 2;
   const [free = area] = trimmings(area, obstacles).filter((box) => !obstacles.some((other) => overlaps(box, other)))
     .sort((one, two) => sizeOf(two) - sizeOf(one));
-  return ring(smallest, squeeze(places.flat(), free, smallest));
+  const seating = squeeze(places.flat(), free, smallest);
+  // The timer arcs move closer to the bodies rather than run into each other.
+  const gaps = seating.spots.flatMap((one, i) => seating.spots.slice(0, i).map((two) => distance(one, two)));
+  const timer = clamp(Math.floor(Math.min(...gaps) / 2), smallest.body + 2, smallest.timer);
+  return ring({ ...smallest, timer }, seating);
 }
 
 /**

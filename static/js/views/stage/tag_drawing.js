@@ -8,7 +8,7 @@
 /** @import { Line, Tag } from "./tags.js" */
 
 import { render, svg } from "../../page/html.js";
-import { clamp } from "./geometry.js";
+import { clamp, overlaps, shifted, touches } from "./geometry.js";
 import { longestFitting, textWidth } from "./measure.js";
 import { drawMeter } from "./meter.js";
 import { TAG_MARGIN } from "./seating.js";
@@ -19,6 +19,8 @@ import { drawStrip } from "./strips.js";
 
 const BOLD = 650;
 const PLAIN = 500;
+/** The distance of a row without reserved space from the server's center, in radii of its body. */
+const UNRESERVED_TOP = 0.9;
 /** The tolerance for rows that fill their space exactly, in pixels. */
 const ROUNDING = 0.01;
 
@@ -112,6 +114,21 @@ function lineRows(lines, ring, free, side, spare = 0) {
 const heightOf = (rows) => rows.reduce((sum, { height }) => sum + height, 0);
 
 /**
+ * Return whether any server's row would cover another server or its row, if no space is reserved for tags.
+ * @param {Ring} ring
+ * @param {Row} row
+ */
+function isCrowded(ring, { width, height }) {
+  const [spots, top] = [[...ring.spots.values()], UNRESERVED_TOP * ring.body];
+  // A line has some space above and below its letters.
+  const row = { left: -width / 2, right: width / 2, top: top + 2, bottom: top + height - 2 };
+  return spots.some((one) => {
+    const box = shifted(row, one);
+    return spots.some((two) => two !== one && (touches(box, two, ring.timer) || overlaps(box, shifted(row, two))));
+  });
+}
+
+/**
  * Return the rows from top to bottom, and where they begin.
  * @param {Tag} tag
  * @param {Column[]} columns
@@ -124,13 +141,15 @@ export function arrangeTag(tag, columns, { id, side, tag: space, spare }, ring) 
   if (ring.lines < 0) {
     const isNoted = tag.lines.some((line) => line.look === "meter" && line.isNoted);
     const urgent = tag.lines.filter(({ look }) => look === "commit" || look === "culprit");
-    const first = lineRows(isNoted ? [] : urgent, ring, rowHeights(ring).line, side);
+    const first = lineRows(isNoted ? [] : urgent, ring, rowHeights(ring).line, side)
+      .filter((row) => !(row.line && "isOptional" in row.line && row.line.isOptional && isCrowded(ring, row)));
     const rows = first.length > 0
       ? first
       : (tag.isLeader || tag.isRemoved) && !isNoted
       ? [roleRow({ ...tag, values: [] }, ring)]
-      : lineRows(tag.lines, { ...ring, tagWidth: 2.2 * ring.timer }, 0, side);
-    return { rows, top: 0.9 * ring.body };
+      : lineRows(tag.lines, { ...ring, tagWidth: 2.2 * ring.timer }, 0, side)
+        .filter((row) => isNoted || !isCrowded(ring, row));
+    return { rows, top: UNRESERVED_TOP * ring.body };
   }
   // As a subject, the values take a line of their own before any of them is left out.
   const role = roleRow(ring.room > 0 && tag.values[0]?.includes(",") ? { ...tag, values: [] } : tag, ring);

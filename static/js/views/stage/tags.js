@@ -34,8 +34,9 @@ import { newestKey, valueTexts } from "./values.js";
 /** @typedef {"fault"|"culprit"|"note"|"name"|"count"|"value"|"commit"} Look */
 /**
  * `isPast` marks what happened to a server earlier in a figure's step. Nothing else in the figure shows that, so such a
- * line may also use the spare line, or stand beside the role.
- * @typedef {{look: Look, wordings: string[], isPast?: boolean}|({look: "meter"} & Meter)|Figure} Line
+ * line may also use the spare line, or stand beside the role. A line that `isOptional` is left out rather than
+ * drawn over a neighbor.
+ * @typedef {{look: Look, wordings: string[], isPast?: boolean, isOptional?: boolean}|({look: "meter"} & Meter)|Figure} Line
  */
 
 /**
@@ -434,7 +435,8 @@ function roleWordings(id, vm, state) {
 function commitLine(server, vm) {
   const isChosen = isBeginner(vm) || isStepFigure(vm) || vm.full || Boolean(vm.subjects?.length);
   const isKnown = server.up && !isUnknown(server, "commit");
-  return line("commit", isKnown && !isChosen && t("commit {index}", { index: server.commit_index }));
+  return line("commit", isKnown && !isChosen && t("commit {index}", { index: server.commit_index }))
+    .map((each) => ({ ...each, isOptional: Boolean(vm.lesson) }));
 }
 
 /**

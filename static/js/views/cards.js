@@ -63,6 +63,9 @@ export function placeCard(card, subject, servers = [], maySidestep = false) {
     measure(`#stage .node[data-server="${CSS.escape(id)}"]`, SUBJECT_COST, card)
   );
   const others = obstacles(card);
+  // A bottom sheet can't move out of the way, so it ends below the servers.
+  const lowest = Math.max(0, ...measure("#stage .node", 0, card).map(({ box }) => box.bottom));
+  card.style.setProperty("--below-servers", `${Math.floor(innerHeight - lowest)}px`);
   if (described.length !== 1) return place(card, subject, [...others, ...described]);
   const [{ box }] = described;
   place(card, box, others, true);

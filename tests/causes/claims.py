@@ -104,11 +104,11 @@ def check_moment(session, moment):
 def check_title(session, step):
     """Compare the title of an action on the network or on the rules with the world after it."""
     says = headline(step)
-    claim = Claim(session, CausalMoment(step.position, step.time_us, "action", says))
+    moment = CausalMoment(step.position, step.time_us, "action", says, directive=step.cause.directive)
     assert "variant" not in says
     assert not re.search(r"\b(put|get|append) [xy]\b", says)
     if says.key.startswith(("links.", "moments.")) and says.key != "links.many_healed":
-        assert check_network(claim) is not NotImplemented or check_origin(claim) is not NotImplemented, says.key
+        check_moment(session, moment)
 
 
 def check_event(claim):

@@ -59,7 +59,7 @@ class Branch:
 
     `steps[i]` is the step at position `fork_position + 1 + i`, and `last_position` is the position of the newest step.
     `now_us` is the current time, which may be later than the last step. `settled_from` maps each step of a `settle` to
-    the time from which timers were frozen.
+    the time from which timers were frozen. `steps` shares the three dictionaries, so only modify them in place.
     """
 
     id: str
@@ -136,8 +136,9 @@ class Timeline:
         for identity, name, parent, now_us, last_position, worlds, recorded, settled_from in branches:
             branch = self._begin(identity, self.branches[parent] if parent is not None else None, worlds[0])
             branch.name, branch.now_us, branch.last_position = name, now_us, last_position
-            branch.worlds = {world.position: world for world in worlds}
-            branch.recorded, branch.settled_from = recorded, settled_from
+            branch.worlds.update({world.position: world for world in worlds})
+            branch.recorded.update(recorded)
+            branch.settled_from.update(settled_from)
             branch.steps.forget_until(last_position - branch.fork_position)
         self.start = self.branches[MAIN].worlds[0]
 
@@ -309,26 +310,29 @@ class Timeline:
 
     def _begin(self, identity: str, parent: Branch | None, world: World) -> Branch:
         """Create a branch that starts at `world`. `parent` is None for the main branch."""
-        position = world.position
-
-        def replay_steps(first: int, until: int) -> list[Step]:
-            copy = self.world(branch, position + first).copy()
-            return [self.replay(branch, copy) for _ in range(first, until)]
-
-        branch = Branch(
-            identity, identity, parent, position, world.time_us, position, StepHistory(replay_steps), {position: world}
-        )
+        position, no_steps = world.position, StepHistory(lambda _first, _until: [])
+        branch = Branch(identity, identity, parent, position, world.time_us, position, no_steps, {position: world})
+        # The steps are replayed from a shallow copy of the branch. A reference to the branch itself would form a cycle,
+        # which keeps a discarded fork in memory until the next full garbage collection.
+        branch.steps = StepHistory(partial(Timeline._replay_steps, replace(branch)))
         self.branches[identity] = branch
         return branch
 
-    def _recompute_world(self, branch: Branch, position: int, earlier: World | None = None) -> World:
+    @staticmethod
+    def _replay_steps(branch: Branch, first: int, until: int) -> list[Step]:
+        position = branch.fork_position + first
+        world = (branch.worlds.get(position) or Timeline._recompute_world(branch, position)).copy()
+        return [Timeline.replay(branch, world) for _ in range(first, until)]
+
+    @staticmethod
+    def _recompute_world(branch: Branch, position: int, earlier: World | None = None) -> World:
         """Recompute a discarded world by replaying from `earlier`, or else from the nearest cached one."""
         nearest = position - position % KEEP_EVERY
         if nearest not in branch.worlds:
             nearest = max(kept for kept in branch.worlds if kept <= position)
         world = (earlier or branch.worlds[nearest]).copy()
         while world.position < position:
-            self.replay(branch, world)
+            Timeline.replay(branch, world)
             if world.position % KEEP_EVERY == 0:
                 # Checkpoints contain few worlds. Cache this one, since nearby positions are usually requested next.
                 branch.worlds[world.position] = world
@@ -355,11 +359,9 @@ class Timeline:
     def _thin(self, branch: Branch) -> None:
         """Discard old steps, and all but one in KEEP_EVERY of the old worlds."""
         dense = branch.last_position - self._keep // 2
-        branch.worlds = {
-            position: world
-            for position, world in branch.worlds.items()
-            if position > dense or position % KEEP_EVERY == 0 or position == branch.fork_position
-        }
+        for position in list(branch.worlds):
+            if branch.fork_position < position <= dense and position % KEEP_EVERY:
+                del branch.worlds[position]
         # Keep the steps of external programs: replaying them would mean querying the programs again.
         if self.start.external is None:
             branch.steps.forget_until(dense - branch.fork_position)

@@ -1,5 +1,8 @@
 """Tests for the timeline: immutable history, forks and replay."""
 
+import gc
+import pickle
+import sys
 from typing import Any
 
 import pytest
@@ -87,6 +90,32 @@ def test_discarded_worlds_are_recomputed() -> None:
     assert len(sparse.main.worlds) < len(dense.main.worlds) // 4
     for position in range(0, dense.main.last_position + 1, 11):
         assert document(sparse, sparse.main, position) == document(dense, dense.main, position)
+
+
+@pytest.mark.parametrize("is_restored", [False, True])
+def test_discarded_steps_are_recomputed_with_their_interventions(is_restored: bool) -> None:
+    dense, sparse = chaotic_session(5), chaotic_session(5)
+    sparse.timeline._keep = 10
+    sparse.timeline._thin(sparse.main)
+    if is_restored:
+        sparse = pickle.loads(pickle.dumps(sparse))  # noqa: S301 - the data is this test's own
+    assert not sparse.main.steps.is_stored(0)
+    assert digest(sparse, sparse.main) == digest(dense, dense.main)
+
+
+def test_fork_in_a_discarded_copy_is_freed_without_a_garbage_collection() -> None:
+    """Explanations and sweeps make hundreds of such forks, and the server rarely runs a full collection."""
+    session = Session(LAB).copy()
+    fork = session.fork(session.main, 0)
+    run(session, fork, 1_000_000)
+    world = session.world(fork)
+    gc.disable()
+    try:
+        references = sys.getrefcount(world)
+        del session, fork
+        assert sys.getrefcount(world) < references
+    finally:
+        gc.enable()
 
 
 def test_replayed_step_equals_the_original() -> None:

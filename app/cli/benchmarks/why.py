@@ -1,10 +1,12 @@
 """`orbital-raft bench --why`: the time that an answer to *Why?* takes from the server."""
 
+import gc
 from itertools import cycle
 from statistics import median, quantiles
 from time import process_time
 from typing import Final
 
+from app.common.memory import tune_garbage_collector
 from app.lab.live.room import KEPT_WORLDS
 from raft_core.causes.answer import find_answers
 from raft_core.causes.model import Subject
@@ -31,6 +33,7 @@ ACTIONS: Final = (
 
 def main() -> int:
     """Ask about every event of a long run, and about the harms of shorter ones, and print the times of the answers."""
+    tune_garbage_collector()
     run = _play("", EVENTS)
     last = run.branch.last_position
     subjects = [Subject(position, now=last) for position in range(1, last + 1)]
@@ -65,8 +68,12 @@ def _play(options: str, events: int) -> Run:
 def _time_answers(run: Run, subject: Subject) -> list[float]:
     """Return the milliseconds that a subject's answers take without any cache, or nothing if it has none."""
     run.explained.clear()
+    gc.collect(0)
     began = process_time()
-    return [(process_time() - began) * 1_000] if finish(find_answers(run, subject)) else []
+    answers = finish(find_answers(run, subject))
+    # The server scans new objects for cycles once, so that time counts too.
+    gc.collect(0)
+    return [(process_time() - began) * 1_000] if answers else []
 
 
 def _report(what: str, times_ms: list[float]) -> None:

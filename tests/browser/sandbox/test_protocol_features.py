@@ -87,6 +87,11 @@ def test_a_joint_configuration_needs_both_majorities(lab: Lab) -> None:
     lab.run_for(3)
     for gone in others[2:]:
         says(lab, gone, "not a member")
+    # They never received C_new, so their own configuration is still the joint one.
+    lab.command(f"crash {leader.id}")
+    says(lab, leader.id, "down")
+    for gone in others[2:]:
+        says(lab, gone, "not a member")
 
 
 def test_a_snapshot_replaces_the_log_before_it(lab: Lab) -> None:

@@ -261,7 +261,7 @@ function ariaLabel(id, server, state, vm) {
   const part = timerPart(server.timer, vm.time_us);
   const flying = state.messages.filter(({ from, to }) => from === id || to === id).length;
   const learner = standingOf(id, state) === "learner";
-  const tally = tallyAt(id, vm, state);
+  const [tag, tally] = [tagOf(id, vm, state), tallyAt(id, vm, state)];
   const hasVotes = !state.settings.variant.includes(MANUAL_FAILOVER);
   return clauses([
     vm.names[id] ? `${id} ${vm.names[id]}` : id,
@@ -269,7 +269,7 @@ function ariaLabel(id, server, state, vm) {
       ? vm.viewpoint ? t("unknown") : t("not in the log")
       : (!server.up ? t("Down") : learner ? t("Learner") : ROLE_LABELS[server.role]).toLowerCase(),
     !isUnknown(server, "term") && t("term {term}", { term: server.term }),
-    !(learner && server.up) && describeMembership(id, state, vm.origin),
+    tag.isRemoved ? t("not a member") : !(learner && server.up) && describeMembership(id, state, vm.origin),
     hasVotes && !isUnknown(server, "vote") && voteLabel(server.voted_for),
     server.up && !isUnknown(server, "commit") && t("commit {index}", { index: server.commit_index }),
     server.up && !isUnknown(server, "commit") && t("applied {index}", { index: server.last_applied }),
@@ -279,9 +279,7 @@ function ariaLabel(id, server, state, vm) {
     `${subjectWordings(tally, state)[0]}: ${countWordings(tally, hidesCounts(vm))[0]}`,
     valueTexts(server, newestKey(state))[0],
     vm.viewpoint && vm.viewpoint !== id && describeHeard(vm.heard?.[id], vm.time_us),
-    ...tagOf(id, vm, state).lines.map((line) =>
-      line.look !== "meter" && SPOKEN_LOOKS.includes(line.look) && line.wordings[0]
-    ),
+    ...tag.lines.map((line) => line.look !== "meter" && SPOKEN_LOOKS.includes(line.look) && line.wordings[0]),
     server.paused && t("paused"),
     server.up && !learner && part !== null && t("timer {percent} percent", { percent: tenth(part) * 10 }),
     flying > 0 && t("{n:message|messages} in flight", { n: flying }),

@@ -121,7 +121,10 @@ def _is_one_name(prefix: str, typed: set[str]) -> bool:
 
 
 def _are_numbered_exercises(matches: Sequence[re.Match[str]], entries: _Entries) -> bool:
-    """Return whether files are named like `lab_3_12_work`: with small numbers, and never after the name on them."""
+    """Return whether the numbers in names like `lab_3_12_work` are exercise numbers rather than Canvas IDs.
+
+    They are if every supposed ID is small, and no file's prefix matches the name that its student typed.
+    """
     if not all(each.re is CANVAS and int(each["id"]) <= MAX_EXERCISE_NUMBER for each in matches):
         return False
     files = {Path(entry).name: inside for entry, inside in entries.items()}

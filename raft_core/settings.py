@@ -57,7 +57,7 @@ class Settings:
         label="Leader stickiness",
     )
     noop: bool = setting(
-        True, "on|off", "A new leader appends an empty entry of its term. §8", label="No-op on election"
+        True, "on|off", "A new leader appends an empty entry in its own term. §8", label="No-op on election"
     )
     max_append_entries: int = setting(64, "count", "The maximum number of entries in one AppendEntries message")
     max_inflight: int = setting(16, "count", "The maximum number of unanswered AppendEntries messages to one follower")

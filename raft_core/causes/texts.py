@@ -225,7 +225,7 @@ class Moments(Texts):
 
     no_change = Text("This action changed nothing.")
     delivered = Text("A message from {source} to {target} was delivered by hand.")
-    heartbeat_by_hand = Text("{server} was made to send a heartbeat.")
+    heartbeat_by_hand = Text("{server} was told to send a heartbeat.")
     disk_speed = Text("From now on, each write to {server}'s disk takes {time}.")
     rule_changed = Text("A rule was changed: {variant}.")
     separated = Text("A partition separated {some} from {others}.")
@@ -265,5 +265,5 @@ class Moments(Texts):
     differs = Text("At index {index}, {server} has a different entry than {holder}.")
     only_on = Text("Only {servers} had {entry}.")
     stored = Text("At this point, {entry} is on {servers}.")
-    elected_without = Text("{leader}, which lacks {entry}, was elected.")
+    elected_without = Text("{leader} was elected although it lacks {entry}.")
     replaced = Text("{server} replaced its entry at index {index} with {leader}'s.")

@@ -52,7 +52,7 @@ class Found(Texts):
     term_not_on_disk = Text("{server} answered {other} in term {term} before that term was on disk.")
     own_vote_not_on_disk = Text("{server} counted its own vote in term {term} before that vote was on disk.")
     snapshot_not_on_disk = Text(
-        "{server} told {target} that it holds the snapshot up to {index} before that was on disk."
+        "{server} told {target} that it holds the snapshot up to {index} before that snapshot was on disk."
     )
     entry_not_on_disk = Text("{server} acknowledged index {index} to {target} before the entry was on disk.")
     took = Text("took")

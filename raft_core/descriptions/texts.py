@@ -39,7 +39,7 @@ class Events(Texts):
     snapshot_taken = Text("{server} took a snapshot up to index {index}.")
     snapshot_sent = Text("{server} sends {follower} its snapshot up to index {index}.")
     chunk_stored = Text(
-        "{server} stored a chunk of the snapshot up to index {index} (so far {offset:key-value pair|key-value pairs})."
+        "{server} stored a chunk of the snapshot up to index {index} ({offset:key-value pair|key-value pairs} so far)."
     )
     snapshot_installed = Text("{server} installed a snapshot up to index {index}.")
 

@@ -50,7 +50,9 @@ class Stalls(Texts):
     behind = Text("{servers} wouldn't catch up in the next {time}.")
     follower_cut_off = Text("{server} can't exchange messages with {leader} in both directions.")
     follower_wiped = Text("{server} has lost its disk, and {leader} doesn't resend entries that were acknowledged.")
-    follower_slow = Text("Entries reach {server} too slowly: its link can take {latency}, and its disk {fsync}.")
+    follower_slow = Text(
+        "Entries reach {server} too slowly: its link can take {latency}, and its disk can take {fsync}."
+    )
     snapshot_loop = Text(
         "{server} gets snapshot after snapshot: by the time one arrives, {leader} has discarded the next entries."
     )
@@ -73,7 +75,7 @@ class Stalls(Texts):
     all_paused = Text("{group} are paused.")
     all_disks_stopped = Text("{group} can't write to their disks.")
     all_alone = Text("{group} are each cut off from every other working server.")
-    all_reach_too_few = Text("{group} reach too few voters, so each would get only {count}.")
+    all_reach_too_few = Text("{group} can't reach enough voters, so each would get only {count}.")
     all_follow = Text("{group} could win, but they won't start an election while they hear from {leader}.")
     all_wait = Text("{group} could win, but their timers haven't expired.")
     all_could_win = Text("Any of {group} would win if it got votes from {servers} in time, before a rival did.")
@@ -154,7 +156,7 @@ class Cures(Texts):
     trailing = Text("Keep {count} log entries behind each snapshot.")
     send_more = Text("Send more at a time: raise {key} to {value}.")
     stop = Text("Stop {server}, so that it can't vote.")
-    shut_down = Text("Shut down {server}, which the latest configuration leaves out.")
+    shut_down = Text("Shut down {server}, which isn't in the latest configuration.")
     check_quorum = Text("Turn on CheckQuorum, so that a leader without a majority steps down.")
     pre_vote = Text("Turn on PreVote, so that a server that can't win doesn't increment its term.")
     stickiness = Text("Turn on leader stickiness, so that servers ignore candidates while they hear from a leader.")

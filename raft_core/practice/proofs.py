@@ -45,7 +45,9 @@ class ProveItTexts(Texts):
     replies = Text("Two servers aren't a majority of five, unless a vote arrives twice.")
     half = Text("Two pairs of servers don't have to overlap. Each candidate must be the first to reach one voter.")
     late_votes = Text("A vote from term 1 is on its way to S1. Let it arrive in term 2, when S2 votes for S3.")
-    ignores_logs = Text("Every majority includes a server with the committed entry, but that server no longer refuses.")
+    ignores_logs = Text(
+        "Every majority includes a server with the committed entry, but that server now grants its vote."
+    )
     last_terms = Text(
         "A log can end in the latest term and still be too short. Only one of the two stragglers has a log like that."
     )

@@ -216,7 +216,7 @@ SENDS_HEARTBEAT_FIRST: Final = Judgement[Node, ServerId](
             "Figure 2",
             "Is its term on disk?",
             lambda node, peer: node.disk.current_term == node.current_term,
-            "term {node.current_term} is on disk, and a heartbeat without entries says nothing else; "
+            "term {node.current_term} is on disk, and an empty heartbeat depends on nothing else; "
             "entries after index {node.durable_index} wait until they are written",
             "the disk still has term {node.disk.current_term}",
         ),

@@ -101,7 +101,7 @@ class Problems(Texts):
         "to let {server} start an election first, give it a shorter timeout: `server {server} election_timeout=100ms`. "
         "That isn't a guarantee: a server whose log is behind still loses"
     )
-    fixed_seed = Text("the seed of a run does not change")
+    fixed_seed = Text("a run's seed can't be changed")
     second_cluster = Text("there can be only one cluster line")
     late_setup = Text("another directive comes before it")
     cluster_exists = Text("the cluster already exists")

@@ -65,11 +65,13 @@ class TraceProblems(Texts):
     other_format = Text("the format is {found}; this engine reads {supported}")
     other_version = Text("the trace has version {found} (engine {engine}); this engine reads version {supported}")
     other_engine = Text("the trace was made by engine {found}; this is {current}")
-    newer_edition = Text("the trace was made by a newer version (edition {found}); this one knows 1 to {newest}")
+    newer_edition = Text(
+        "the trace was made by a newer version (edition {found}); this one supports editions 1 to {newest}"
+    )
     invalid_setup = Text("the setup is not a script: {error}")
     directives_in_setup = Text("the setup contains more than setup lines")
     invalid_directive = Text("the directive is not Raft script: {error}")
-    no_effect = Text("{directive} does nothing to the cluster")
+    no_effect = Text("{directive} isn't an action on the cluster")
 
 
 class TraceError(ValueError):

@@ -9,7 +9,7 @@ class Differences(Texts):
     wrong_position = Text("the intervention claims position {position}")
     other_effect = Text("{directive} had a different effect")
     nothing_due = Text("nothing more happens by {time_us} us")
-    ends_early = Text("nothing more happens by {time_us} us, but the trace goes on to position {position}")
+    ends_early = Text("nothing more happens by {time_us} us, but the trace continues to position {position}")
     other_time = Text("the trace says {recorded_us} us, the replay is at {time_us} us")
     due_before = Text("something was due at {time_us} us, before {directive}")
     due_before_end = Text("something was due at {time_us} us, before the end")

@@ -15,7 +15,7 @@ def _change(rules: Rules) -> Rules:
 VARIANT: Final = Variant(
     name="changes_before_own_commit",
     ids=("M-01",),
-    title="Changes membership before it has committed in its term",
+    title="Changes membership before it has committed an entry in its term",
     story=(
         "A new leader must commit an entry from its own term before it starts a membership change. Otherwise an "
         "earlier leader's unfinished change can still take effect, and the two configurations have majorities that "

@@ -28,7 +28,7 @@ def _change(rules: Rules) -> Rules:
 VARIANT: Final = Variant(
     name="commits_own_tail",
     ids=("C-11",),
-    title="Commits its own entries after the last new entry",
+    title="Advances commitIndex past the last new entry",
     story=(
         "A follower must set commitIndex to min(leaderCommit, index of last new entry). This follower uses the last "
         "index of its own log instead. Its later entries may come from an earlier leader, and it applies those "

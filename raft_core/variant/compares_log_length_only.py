@@ -37,7 +37,7 @@ def _change(rules: Rules) -> Rules:
 VARIANT: Final = Variant(
     name="compares_log_length_only",
     ids=("E-02",),
-    title="Compares the length of the logs only",
+    title="Compares only the lengths of the logs",
     story=(
         "This voter ignores lastLogTerm. A leader that is cut off can append many entries that never commit. With its "
         "longer log, it can later win an election, and overwrite entries that were committed in a later term."

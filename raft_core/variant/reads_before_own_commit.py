@@ -15,7 +15,7 @@ def _change(rules: Rules) -> Rules:
 VARIANT: Final = Variant(
     name="reads_before_own_commit",
     ids=("R-02",),
-    title="Answers reads before it has committed in its term",
+    title="Answers reads before it has committed an entry in its term",
     story=(
         "A new leader has all committed entries, but its commitIndex may be behind until it commits an entry from its "
         "own term. A read before that can miss a committed write. etcd (issue 7331) and TiKV (pull requests 6340, "

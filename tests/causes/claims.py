@@ -366,7 +366,7 @@ def check_harm(claim):
 
 
 def check_effect(claim, did):
-    """Compare what a server is said to have done with too small a quorum with the step and the other servers."""
+    """Check a claim that a server acted with too small a quorum against the step and the other servers."""
     node, events = claim.server.node, {type(each): each for each in claim.step.events}
     holders = [each for each in claim.world.members() if each.node.log.shares_entry(node.log, node.commit_index)]
     match did.key.removeprefix("decided."):

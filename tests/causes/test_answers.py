@@ -57,7 +57,7 @@ def test_a_deleted_entry_is_traced_to_the_partition_and_not_to_the_commit_of_the
         ),
         "A partition separated S4 and S5 from S1, S2 and S3.",
         "Only S4 and S5 had x = 2.",
-        "S1, which lacks x = 2, was elected.",
+        "S1 was elected although it lacks x = 2.",
         "The network was healed.",
     ]
 

@@ -83,7 +83,7 @@ def test_the_write_that_is_lost_without_the_election_restriction():
         "S3 was timed out by hand.",
         "S2 voted for S3.",
         "Raft would have refused to vote for S3 (§5.4.1). S3's log ends at index 1, but S2's ends at index 2.",
-        "S3, which lacks x = 1, was elected.",
+        "S3 was elected although it lacks x = 1.",
         "c1 was told OK, and x = 1 is now missing on S2 and S3.",
     ]
     assert "S3 doesn't win term 2, and x = 1 is committed and is on S1 and S2." in describe_with_raft(run, ask(run))

@@ -39,6 +39,6 @@ def test_students_who_lack_a_partly_filled_identifier_are_named(serve):
     graded(term, 100, 90, 40)
     (note,) = export(term)[1]
     assert note.startswith("“Email address” is empty for Student B")
-    assert note.endswith("identify the students by “ID number”, which is complete")
+    assert note.endswith("identify the students by “ID number”, which everyone has")
     term.owner.ask("POST", f"{term.path}/students", {"name": "Student C", "email": "c@example.edu"}, 201)
-    assert ["no identifier is complete" in each for each in export(term)[1]] == [True, True]
+    assert ["each identifier is missing" in each for each in export(term)[1]] == [True, True]

@@ -82,7 +82,7 @@ def test_projects_of_plans_do_not_trust_reports():
     assert {each["options"]["trust_reports"] for each in projects} == {False}
 
 
-def test_student_is_told_at_once_that_nothing_can_be_run(project):
+def test_hand_in_without_a_program_is_refused_immediately(project):
     ada = project.term.join("Ada Lovelace")
     for source in ({}, {"README.md": "Soon"}, {"README": "Soon", "notes.txt": ""}):
         assert "my_raft.py" in project.hand_in(ada, report("talk"), source, 422)["says"]

@@ -162,6 +162,6 @@ def test_servers_with_the_same_chances_share_a_sentence():
     assert [chance.server for chance in diagnosis.chances] == [1, 2, 3, 4, 5]
     lines = [line.strip() for line in format_diagnosis(diagnosis)]
     assert lines[lines.index("Who can be elected?") + 1 :][:2] == [
-        "S1, S2, S3 and S4 reach too few voters, so each would get only 2 of the 3 needed.",
+        "S1, S2, S3 and S4 can't reach enough voters, so each would get only 2 of the 3 needed.",
         "S5 can't exchange messages with any other working server.",
     ]

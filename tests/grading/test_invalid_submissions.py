@@ -68,7 +68,7 @@ def test_unsupported_engine_version_is_rejected_with_both_versions() -> None:
     ("name", "says"),
     [
         ("gone/an-election", "there is no lesson 'gone'; the lessons are the-raft-algorithm"),
-        (f"{LESSON}/gone", "there is no scenario 'gone' that counts; the-raft-algorithm has an-election"),
+        (f"{LESSON}/gone", "'gone' isn't a graded scenario; the-raft-algorithm has an-election"),
         ("", "the trace does not belong to a lesson"),
     ],
 )

@@ -190,7 +190,7 @@ Deno.test("the palette completes a verb first, then whole lines", () => {
   assert.deepEqual(completions("cra", leading).map(({ line }) => line).slice(0, 2), ["crash S1", "crash S2"]);
   assert.deepEqual(completions("cut S1", leading)[0], {
     line: "cut S1-S2",
-    does: "nothing passes between S1 and S2",
+    does: "no messages pass between S1 and S2",
     whole: true,
   });
   assert.ok(completions("des", leading).some(({ line, whole }) => line === "describe" && whole));
@@ -212,13 +212,13 @@ Deno.test("actions that need a running server or leader are disabled while it is
   const state = structuredClone(leading);
   state.servers.S1.paused = true;
   const menu = items(state, { kind: "server", id: "S1" });
-  assert.equal(menu.get("E")?.why, "S1 is paused; nothing runs on it");
-  assert.equal(menu.get("S")?.why, "S1 is paused; nothing runs on it");
+  assert.equal(menu.get("E")?.why, "S1 is paused, so it can't do anything");
+  assert.equal(menu.get("S")?.why, "S1 is paused, so it can't do anything");
   state.servers.S5.paused = true;
   const others = items(state, { kind: "server", id: "S2" });
   for (const key of ["T", "⇧V"]) assert.equal(others.get(key)?.why, "There is no leader to ask");
   assert.deepEqual(seatItems(model(state)).map(({ why }) => why), Array(3).fill("There is no leader to ask"));
-  assert.equal(items(state, { kind: "server", id: "S5" }).get("⇧E")?.why, "S5 is paused; nothing runs on it");
+  assert.equal(items(state, { kind: "server", id: "S5" }).get("⇧E")?.why, "S5 is paused, so it can't do anything");
 });
 
 Deno.test("joint consensus has a tick box for each server and for new ones, and needs a change", () => {

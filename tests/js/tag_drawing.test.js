@@ -1,4 +1,4 @@
-// Which texts a server's tag keeps when it is short of room.
+// The texts that a server's tag keeps when space is short.
 
 import assert from "node:assert/strict";
 import { ringLayout } from "../../static/js/views/stage/layout.js";

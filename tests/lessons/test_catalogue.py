@@ -48,7 +48,7 @@ def test_a_lesson_without_a_scenario_is_broken(tmp_path: Path) -> None:
     (tmp_path / "01-empty" / "lesson.md").write_text(LESSON.replace("id: small", "id: empty"), encoding="utf-8")
     (lesson,) = load(tmp_path).lessons
     assert isinstance(lesson, BrokenLesson)
-    assert "no scenario; a folder such as 01-an-election" in lesson.reasons[0]
+    assert "no scenario; add a folder such as 01-an-election" in lesson.reasons[0]
 
 
 def test_duplicate_lesson_id_is_an_error(tmp_path: Path) -> None:

@@ -29,7 +29,7 @@ class Pages(Texts):
     own_raft_in_short = Text(
         "Your code runs the servers, and the tests attack it with crashes and lost messages, stage by stage."
     )
-    project_in_short = Text("The core path ends here. Build what you have learned.")
+    project_in_short = Text("The core path ends here. Put what you've learned into practice.")
     several_evenings = Text("Several evenings")
     class_without_course = Text("A lecture doesn't need a course.")
     create_course = Text("Create a course")
@@ -188,7 +188,7 @@ class Pages(Texts):
     link_kind = Text("Assignment type")
     link_homework = Text("Homework: a lesson, on their own time")
     link_lecture = Text("Lecture: you present, and the class votes")
-    link_practice = Text("Practice set: problems until they are mastered")
+    link_practice = Text("Practice set: students repeat each type until they master it")
     link_quiz = Text("Quiz: one attempt at each problem")
     link_lab_answers = Text("Students can get answers to these types from the lab's log editor: {types}")
     link_problems = Text("Problem types")

@@ -32,7 +32,7 @@ class Report(Texts):
     optional = Text("optional")
     met_by_class = Text("The class met this goal at event {position}.")
     in_another_run_says = Text("In another run:")
-    lost = Text("Lost again at event {position}: {says}")
+    lost = Text("No longer met at event {position}: {says}")
     met_in_part = Text("Not met. At the end, {holding} of {parts} conditions were true.")
     not_met = Text("Not met.")
     answers = Text("Answers")

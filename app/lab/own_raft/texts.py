@@ -13,7 +13,7 @@ class OwnRaftTexts(Texts):
     reset = Text("Start again from the starter")
     earlier_code = Text("Earlier code")
     debugger = Text("Debugger")
-    wide = Text("Hide the code, and widen the lab")
+    wide = Text("Hide the code and widen the lab")
     test = Text("Test")
     test_all = Text("Run all checks")
     test_all_help = Text("Continue past failures. A finished run produces a report that you can hand in.")

@@ -28,7 +28,7 @@ class Statements(Texts):
     up_to_date = Text("Vote only for a candidate whose log is at least as up to date as yours.")
     majority = Text("Become leader only if more than half of the servers voted for you in this term.")
     terms = Text("Become a follower when you see a higher term. Reject requests from a lower one.")
-    append_only = Text("As leader, only append to your log, and keep sending each follower what it lacks.")
+    append_only = Text("As leader, only append to your log, and keep sending each follower what it's missing.")
     consistency = Text("Accept entries only if you have the entry that comes before them.")
     conflicts = Text("Delete entries only from the first one that conflicts with the leader's.")
     commit = Text("Commit an entry once a majority has stored it. Don't tell the client OK before that.")

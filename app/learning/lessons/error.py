@@ -12,7 +12,7 @@ class LessonProblems(Texts):
     """Reasons why a lesson cannot be opened."""
 
     invalid = Text("{place}: the lesson has an error here; `orbital-raft lessons check` gives the details")
-    no_scenario = Text("{lesson}: no scenario; a folder such as 01-an-election with {file} makes one")
+    no_scenario = Text("{lesson}: no scenario; add a folder such as 01-an-election that contains {file}")
 
 
 class LessonError(ScriptError):

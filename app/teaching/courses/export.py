@@ -38,7 +38,7 @@ class ExportNotes(Texts):
         "{title}: the grade for {names} is empty, because Moodle can't import “excused”; mark it as “Excluded” there"
     )
     shared_correction = Text(
-        "{title}: the correction for {names} is for the whole lecture, so this lesson gets its share"
+        "{title}: the correction for {names} applies to the whole lecture, so this lesson gets its share"
     )
     above_maximum = Text("{title}: the score for {names} is above the maximum of {possible}, which Moodle may refuse")
 

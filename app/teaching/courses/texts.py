@@ -73,7 +73,7 @@ class CourseErrors(Texts):
         "This was handed in, but it doesn't contain any of {files}. Hand it in again with the starter's file names, or "
         "tell your instructor how to run it."
     )
-    not_checked_scores = Text("This project takes the file that orbital-raft grade-projects writes.")
+    not_checked_scores = Text("For this project, upload the file written by orbital-raft grade-projects.")
     other_hand_ins = Text("These scores aren't for this project's hand-ins.")
     uploads_limit = Text("You can upload at most {count} reports.")
     not_gradescope_scores = Text("This isn't a Gradescope score file. It needs the {column} column.")

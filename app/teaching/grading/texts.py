@@ -20,7 +20,7 @@ class Grades(Texts):
     other_lesson = Text("the trace belongs to the lesson {lesson}")
     only_one_lesson = Text("only {lesson} is graded")
     unknown_lesson = Text("there is no lesson {lesson}; the lessons are {lessons}")
-    unknown_scenario = Text("there is no scenario {scenario} that counts; {lesson} has {scenarios}")
+    unknown_scenario = Text("{scenario} isn't a graded scenario; {lesson} has {scenarios}")
     other_revision = Text("it was recorded with a different revision of the lesson ({revision})")
     other_revision_and_cluster = Text("{other_revision}, and it starts with a different cluster than the scenario")
     other_cluster = Text("it starts with a different cluster than the scenario, or the scenario has changed since")
@@ -32,7 +32,7 @@ class Grades(Texts):
     )
     no_signature = Text("the trace is unsigned, perhaps because it comes from the static site")
     counts_partly = Text("this server did not sign it, so it counts for {percent} percent")
-    presented = Text("it is the run that the class was shown")
+    presented = Text("it is the run that was shown to the class")
     recorded_by = Text("{name} recorded it")
     anonymous = Text("it does not say who recorded it")
     room_lost = Text("the server cannot open the room that it was recorded in")
@@ -84,6 +84,8 @@ class Grades(Texts):
     not_in_moodle = Text("{student} is left out: the roster has no username, ID number or email for them")
     not_started = Text("{count:student|students} on the roster did not take part, and the file has no grade for them")
     lacks_identifier = Text("“{column}” is empty for {names}, so Moodle could give their grades to somebody else")
-    map_by = Text("identify the students by “{column}”, which is complete")
-    no_complete_identifier = Text("no identifier is complete, so complete the roster before you import")
+    map_by = Text("identify the students by “{column}”, which everyone has")
+    no_complete_identifier = Text(
+        "each identifier is missing for some student, so fill in the roster before you import"
+    )
     moodle_maximum = Text("the scores are scaled from {possible} points to {points}, the default maximum in Moodle")

@@ -95,7 +95,7 @@ class RosterTexts(Texts):
     only_surnames = Text("the students would get only their last names. Name the first-name column “First name”")
     guessed_names = Text("the names seem to be in the column “{column}”. Make it the only column called “Name”")
     no_name_column = Text("no column has the students' names")
-    column_twice = Text("two columns are assigned to the same thing")
+    column_twice = Text("two columns are assigned to the same field")
 
 
 class RosterError(ValueError):

@@ -48,7 +48,7 @@ _HANJA: Final = re.compile(r"[\u3400-\u9fff\uf900-\ufaff]")
 class TableFileErrors(Texts):
     """Reasons why the file of a table cannot be read."""
 
-    not_a_table = Text("this is neither text nor an Excel workbook without a password; save it as .xlsx or as CSV")
+    not_a_table = Text("this isn't a text file or an Excel workbook, or it has a password; save it as .xlsx or as CSV")
     too_large = Text("the workbook is too large: {excess}; copy the list into a new one, or save it as CSV")
     other_columns = Text("the sheets “{first}” and “{other}” have different columns, so they cannot be read together")
     mixed_encodings = Text("only part of the file is UTF-8; save it again as CSV UTF-8")

@@ -40,7 +40,7 @@ class OriginTexts(Texts):
         "exhaustive search tried every leader, every majority and every way to copy entries, up to term {last}."
     )
     assumes_size = Text(
-        "The cluster has always had {size:server|servers}, which follow Raft's rules and keep their disks."
+        "The cluster has always had {size:server|servers}. Every server follows Raft's rules and keeps its disk."
     )
     assumes_any_logs = Text("Servers that aren't listed may have any log.")
     assumes_terms = Text("No server has gone past the term shown in its row, so the highest term is {term}.")

@@ -97,7 +97,7 @@ class ChooseAReadTexts(Texts):
     right_caption = Text("The client reads x from {server} and gets the answer after {ms} ms.")
 
     hint_look = Text(
-        "First check who must answer, and whether S1 has committed in its term. Then look at the rate of each clock."
+        "First check who must answer, and whether S1 has committed an entry in its term. Then check each clock's rate."
     )
     hint_rule = Text(
         "A lease is safe only if every promise outlasts it in real time. To get real time, divide a clock's time by "
@@ -440,7 +440,7 @@ def _generate(random: SeededRandom, number: int) -> Problem:
     misleading = [rate for rate in _RULES_OF_THUMB if random.happens(75)]
     cluster, requirement = draw_situation(random, number, _RATES, 22, misleading)
     if number == 1:
-        # Two followers have so few combinations of clocks that anyone could print them all.
+        # Vary the round trips too. With two followers, the clocks alone give few enough problems to list them all.
         trip_ms = 2 * random.between(5, 60)
         cluster = replace(cluster, round_trips_ms=(0, trip_ms, trip_ms))
     return ChooseARead(cluster, requirement, _LEVELS[number - 1])

@@ -80,7 +80,7 @@ class LinearizableTexts(Texts):
         "in either order, and a write that timed out may take effect at any later time, or never."
     )
     hint_step = Text(
-        "{client} read {value}. So that write takes effect before this read, with no other write between them. Do "
+        "{client} read {value}. That value's write takes effect before this read, with no other write between them. Do "
         "the same for each read."
     )
     hint_mark = Text("no other write comes between this read and the write of {value}")

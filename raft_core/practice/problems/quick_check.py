@@ -20,7 +20,7 @@ class QuickCheckTexts(Texts):
     """The texts of `quick-check`."""
 
     title = Text("Quick check")
-    summary = Text("Apply the idea of one scenario to a new situation.")
+    summary = Text("Apply a scenario's main idea to a new situation.")
     level_1 = Text("Majorities: crashes and votes.")
     level_2 = Text("What the log determines: an appointed leader, a lock, and a forced recovery.")
     level_3 = Text("What a leader counts: competing changes, etcd's rule, and a read index.")

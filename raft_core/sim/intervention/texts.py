@@ -6,8 +6,8 @@ from raft_core.phrase import Text, Texts
 class Refused(Texts):
     """Refusal messages."""
 
-    runs_nothing_paused = Text("{server} is paused; nothing runs on it")
-    runs_nothing_stopped = Text("{server} is stopped; nothing runs on it")
+    runs_nothing_paused = Text("{server} is paused, so it can't do anything")
+    runs_nothing_stopped = Text("{server} is stopped, so it can't do anything")
     input_not_asked_for = Text("the program that runs {server} did not ask for the input {input}")
     no_such_server = Text("there is no {server}; the cluster has {names}")
     operation_pending = Text("{client} is still waiting for the answer to {operation}")
@@ -20,7 +20,7 @@ class Refused(Texts):
     only_member_already = Text("{server} is already the only member of its cluster")
     no_leader = Text("there is no leader to ask")
     stopped_cannot_lead = Text("{server} is stopped; it cannot lead")
-    one_voter_at_a_time = Text("a program can only add or remove one voter at a time, and {change} is something else")
+    one_voter_at_a_time = Text("a program can only add or remove one voter at a time, so it can't carry out “{change}”")
     nothing_to_compact = Text("{server} has applied nothing after index {index}; there is nothing to compact")
     members_unknown = Text("{server} does not know the members yet, and a snapshot must contain them")
     no_such_id = Text("no message with id={id} is in flight from {source} to {target}")
@@ -35,4 +35,4 @@ class Refused(Texts):
     not_paused = Text("{server} is not paused")
     leader_has_no_election_timer = Text("{server} is the leader; it has no election timer")
     only_leaders_send_heartbeats = Text("{server} is {role}; only a leader sends heartbeats")
-    not_settled = Text("settle did not come to rest within {limit} steps")
+    not_settled = Text("the cluster didn't settle within {limit} steps")

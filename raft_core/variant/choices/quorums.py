@@ -54,14 +54,14 @@ CHOICES: Final = (
     ),
     choice(
         "elects_with_three",
-        "Wins an election with three votes, however many servers there are",
+        "Wins an election with three votes in a cluster of any size",
         "5.2",
         "liveness",
         partial(_require, lambda _: 3, _counts_votes),
     ),
     choice(
         "commits_with_two",
-        "Commits an entry that two servers have, however many there are",
+        "Commits an entry with two copies in a cluster of any size",
         "5.3",
         "commit_backing",
         partial(_require, lambda _: 2, _counts_copies),

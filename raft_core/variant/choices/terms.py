@@ -69,6 +69,6 @@ CHOICES: Final = (
     choice(
         "term_from_log", "Restarts in the term of its last entry", "Figure 2", "election_safety", _take_term_from_log
     ),
-    choice("leader_adopts_terms", "Adopts a newer term, and continues to lead", "5.1", "election_safety", _lead_on),
+    choice("leader_adopts_terms", "Adopts a newer term and continues to lead", "5.1", "election_safety", _lead_on),
     choice("leader_ignores_terms", "Ignores newer terms while it leads", "5.1", "liveness", _ignore_newer_terms),
 )

@@ -12,7 +12,7 @@ export const SWITCHES = {
   pre_vote: { isOn: false, label: t("PreVote"), hint: t("A server first asks whether it could win an election. Dissertation 9.6") },
   check_quorum: { isOn: false, label: t("CheckQuorum"), hint: t("A leader steps down if no majority answers it. Dissertation 6.2") },
   leader_stickiness: { isOn: false, label: t("Leader stickiness"), hint: t("A server that has recently heard from a leader ignores candidates. Leases need this. Dissertation 4.2.3") },
-  noop: { isOn: true, label: t("No-op on election"), hint: t("A new leader appends an empty entry of its term. §8") },
+  noop: { isOn: true, label: t("No-op on election"), hint: t("A new leader appends an empty entry in its own term. §8") },
   parallel_disk: { isOn: true, label: t("Write in parallel"), hint: t("The leader sends entries while it writes them. Dissertation 10.2.1") },
   blocking_disk: { isOn: false, label: t("Blocking disk"), hint: t("A server does nothing else while it waits for its disk, as in etcd") },
 };

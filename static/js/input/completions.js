@@ -93,9 +93,9 @@ function everyLine(state) {
     add(`clock ${id} rate=1.5`, t("{id}'s clock runs at this rate", { id }));
   }
   for (const [a, b] of pairs) {
-    add(`cut ${a}-${b}`, t("nothing passes between {a} and {b}", { a, b }));
-    add(`cut ${a}>${b}`, t("nothing passes from {a} to {b}", { a, b }));
-    add(`cut ${b}>${a}`, t("nothing passes from {a} to {b}", { a: b, b: a }));
+    add(`cut ${a}-${b}`, t("no messages pass between {a} and {b}", { a, b }));
+    add(`cut ${a}>${b}`, t("no messages pass from {a} to {b}", { a, b }));
+    add(`cut ${b}>${a}`, t("no messages pass from {a} to {b}", { a: b, b: a }));
     add(`heal ${a}-${b}`, t("{a} and {b} can reach each other again", { a, b }));
     add(`link ${a}-${b} latency=1s`, t("a message between {a} and {b} takes this long", { a, b }));
     add(`link ${a}-${b} loss=30%`, t("messages between {a} and {b} are lost at random", { a, b }));

@@ -16,7 +16,9 @@ import { timePresets } from "./script_times.js";
 export function linkNote({ a, b, look, there, odd }) {
   if (look === "cut") return t("cut both ways");
   if (look === "oneway") {
-    return there.up ? t("cut one way, {a} to {b} works", { a, b }) : t("cut one way, {a} to {b} works", { a: b, b: a });
+    return there.up
+      ? t("cut one way; {a} to {b} still works", { a, b })
+      : t("cut one way; {a} to {b} still works", { a: b, b: a });
   }
   const notes = [];
   if (odd.latency_us !== null) notes.push(t("takes {duration}", { duration: formatDuration(odd.latency_us) }));
@@ -167,7 +169,7 @@ export function messageMenu(id, state, recorded) {
     tip: t("The run is paused while this is open."),
     groups: [moves, [{ icon: "help", says: t("Why?"), key: "", action: { type: "inspect" } }, {
       icon: "fork",
-      says: recorded ? t("Go to before it was sent") : t("Go back to before it was sent"),
+      says: recorded ? t("Go to just before it was sent") : t("Go back to before it was sent"),
       key: "F",
       action: before,
     }]],

@@ -36,7 +36,7 @@ function lifecycleItems(id, server) {
       says: t("Lose disk"),
       key: "⇧C",
       script: `wipe ${id}`,
-      why: server.wiped ? t("{id} has no disk left to lose", { id }) : undefined,
+      why: server.wiped ? t("{id} has already lost its disk", { id }) : undefined,
     },
   ];
 }
@@ -49,7 +49,7 @@ function lifecycleItems(id, server) {
 const whyNotRunning = (
   id,
   { up, paused },
-) => (!up ? t("{id} is down", { id }) : paused ? t("{id} is paused; nothing runs on it", { id }) : undefined);
+) => (!up ? t("{id} is down", { id }) : paused ? t("{id} is paused, so it can't do anything", { id }) : undefined);
 
 /**
  * @param {string} id

@@ -13,7 +13,7 @@ const PROPERTY_TEXTS = {
   log_matching: [t("Log Matching"), t("Same index and term, same prefix")],
   leader_completeness: [t("Leader Completeness"), t("Committed entries reach later leaders")],
   state_machine_safety: [t("State Machine Safety"), t("No two servers apply different entries at the same index")],
-  linearizability: [t("Linearizability"), t("Client history fits one order, not counting local reads")],
+  linearizability: [t("Linearizability"), t("Client history fits a single order, ignoring local reads")],
   one_vote_per_term: [t("One vote per term"), t("One vote per server per term, even after a crash")],
   commit_backing: [
     t("Commit backing"),

@@ -31,7 +31,7 @@ export function describeTrouble({ kind, servers, leader, term, reason }) {
     case "late_votes":
       return t("{id} asks again because too few votes arrived in time.", { id });
     case "log_repair":
-      return t("{id} refuses until {leader} finds where their logs agree.", { id, leader });
+      return t("{id} rejects entries until {leader} finds where their logs agree.", { id, leader });
   }
 }
 

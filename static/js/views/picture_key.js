@@ -51,7 +51,7 @@ export const MEANINGS = {
     stored: t("white: on disk, but not committed"),
     committed: t("filled: committed, whether or not this server knows it"),
     conflict: t("hatched: differs from the leader's log, or from a committed entry"),
-    doomed: t("committed, yet it differs from the leader's log: a broken promise"),
+    doomed: t("committed, yet it differs from the leader's log: a safety violation"),
     overwritten: t("replaced a committed entry: a broken promise"),
     configuration: t("a configuration: it adds or removes servers"),
     repeat: t("repeat: a client resent its request, which isn't applied again"),

@@ -106,7 +106,7 @@ def test_endless_settle_is_explained_in_chinese(make_settings: MakeSettings, mon
         room = await played(make_settings, REFUSAL, "timeout S3")
         viewer = room.enter("control", CHINESE)
         monkeypatch.setattr("raft_core.sim.timeline.MAX_SETTLE_STEPS", 1)
-        with pytest.raises(RequestError, match=r"^Settle did not come to rest within 1 steps\.$") as raised:
+        with pytest.raises(RequestError, match=r"^The cluster didn't settle within 1 steps\.$") as raised:
             await ask(room, viewer, type="intervene", request=1, branch="main", directive="settle", position=None)
         assert_chinese(raised.value.spoken(CHINESE).says)
 

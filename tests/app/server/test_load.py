@@ -84,7 +84,7 @@ def test_unknown_room_sends_an_error_frame_and_closes(serve: StartServer, crowd:
     viewer = crowd.join(served.port, {"room": "nowhere", "watch": "x"})
     wait_until(lambda: crowd.run(monotonic() + 0.05) or viewer.line.code is not None)
     assert viewer.line.code == 4404
-    assert viewer.errors == ["There is no such room. It may have ended, or the server was restarted."]
+    assert viewer.errors == ["There is no such room. It may have ended, or the server may have restarted."]
 
 
 @pytest.mark.parametrize("size", [0, 1, 125, 126, 127, 65_535, 65_536])

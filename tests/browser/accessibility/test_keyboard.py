@@ -140,7 +140,7 @@ def test_everything_on_the_stage_and_in_the_logs_has_a_name(visitor: Visitor) ->
     assert any(
         re.fullmatch(r"S2, leader, term 1, .*, timer \d+ percent, \d messages in flight", each) for each in names
     )
-    assert "S1 to S3, cut one way, S3 to S1 works" in names
+    assert "S1 to S3, cut one way; S3 to S1 still works" in names
     assert "S1 to S2, takes 2 s" in names
     assert "S2 to S3, loses 30%" in names
     assert "AppendEntries, S2 to S1, term 1, sends index 3" in names

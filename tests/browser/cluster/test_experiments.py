@@ -28,7 +28,7 @@ def test_the_classic_experiments_take_a_few_presses(touch: bool, new_context: Ne
     expect(stage.undo).to_be_visible()
     stage.press(stage.one_way)
     stage.choose("Cut only S4 to S3")
-    expect(stage.link("S3-S4")).to_have_accessible_name("S3 to S4, cut one way, S3 to S4 works")
+    expect(stage.link("S3-S4")).to_have_accessible_name("S3 to S4, cut one way; S3 to S4 still works")
 
     # The old leader can answer neither request, so each one needs another client.
     stage.act("S1", "Write here")

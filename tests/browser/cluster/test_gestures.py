@@ -93,7 +93,7 @@ def test_each_action_works_with_the_keyboard_alone(page: Page, server: Server) -
     choose("Cut both ways")
     expect(stage.link("S1-S2")).to_have_accessible_name("S1 to S2, cut both ways")
     choose("Cut only S2 to S1")
-    expect(stage.link("S1-S2")).to_have_accessible_name("S1 to S2, cut one way, S1 to S2 works")
+    expect(stage.link("S1-S2")).to_have_accessible_name("S1 to S2, cut one way; S1 to S2 still works")
     expect(stage.one_way).to_be_visible()
     choose("Heal")
     expect(stage.link("S1-S2")).to_have_accessible_name("S1 to S2, up")

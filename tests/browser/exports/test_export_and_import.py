@@ -79,7 +79,7 @@ def test_a_dropped_log_is_shown_with_its_findings(lab: Lab) -> None:
     Lab(page).ready()
     expect(page.get_by_role("heading", name="mine.jsonl")).to_be_visible()
     expect(page.get_by_text("S1 is n1, S2 is n2, S3 is n3")).to_be_visible()
-    expect(page.get_by_text("2 findings, each on the Safety tab once the run gets there.")).to_be_visible()
+    expect(page.get_by_text("2 findings appear on the Safety tab as the run plays.")).to_be_visible()
     expect(page.get_by_role("button", name="Save or share")).to_be_hidden()
     expect(page.get_by_text("PreVote off")).to_be_hidden()
     page.get_by_role("region", name="Timeline").get_by_role("button", name="End", exact=True).click()
@@ -186,7 +186,7 @@ def test_a_log_with_several_runs_offers_a_choice(lab: Lab) -> None:
     assert violations_in_both_themes(page) == []
     page.get_by_role("link", name=re.compile(r"^Test \(3A\): two")).click()
     Lab(page).ready()
-    expect(page.get_by_text("2 findings, each on the Safety tab once the run gets there.")).to_be_visible()
+    expect(page.get_by_text("2 findings appear on the Safety tab as the run plays.")).to_be_visible()
 
 
 def test_an_imported_log_works_offline(new_context: NewContext, tmp_path: Path) -> None:

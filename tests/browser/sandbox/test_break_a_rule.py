@@ -115,7 +115,9 @@ def test_a_broken_rule_loses_a_confirmed_write_on_a_timeline_that_fits(page: Pag
     lab = Lab(page).enter(server.url, "cluster S1 S2 S3 S4 S5 timing=classroom\nrun 60s")
     lab.top.get_by_role("button", name="Break a rule").click()
     rules = page.get_by_role("region", name="Rules")
-    way(rules, "Compares the length of the logs only", "length only").get_by_role("button", name="Find a break").click()
+    way(rules, "Compares only the lengths of the logs", "length only").get_by_role(
+        "button", name="Find a break"
+    ).click()
     found = rules.get_by_role("region", name="Find a break")
     expect(found).to_contain_text("Client c3 was told that its write x = 3 had succeeded. Now no server has it.")
     lab.expect_event(0)
@@ -163,6 +165,6 @@ def test_a_notice_reports_a_counterexample_when_the_panel_is_closed(lab: Lab, ru
     close = rules.get_by_role("button", name="Close this panel").element_handle()
     # The result could arrive between two separate clicks.
     find.evaluate("(find, close) => { find.click(); close.click(); }", close)
-    expect(lab.notices.get_by_text(re.compile("A break was found"))).to_be_visible()
+    expect(lab.notices.get_by_text(re.compile("found a run that breaks the rule"))).to_be_visible()
     lab.notices.get_by_role("button", name="Look").click()
     expect(lab.page.get_by_role("region", name="Rules").get_by_role("button", name="Play it")).to_be_visible()

@@ -41,7 +41,7 @@ def test_the_form_builds_a_script_and_rates_its_timing(lab: Lab) -> None:
     expect(hint).to_contain_text("Fair")
     for _ in range(3):
         page.get_by_role("slider", name="Shortest election timeout").press("ArrowLeft")
-    expect(hint).to_contain_text("No leader lasts")
+    expect(hint).to_contain_text("Leaders don't last")
     page.get_by_role("combobox", name="Pace").select_option("lan")
     expect(hint).to_contain_text("Fair")
     page.get_by_role("slider", name="A message takes up to").press("Home")

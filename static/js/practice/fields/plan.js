@@ -86,7 +86,7 @@ export function drawPlan({ actions, servers, limit }, context) {
   const view = html`
     <div class="plan">
       <div class="plan-controls">
-        <div class="problem-options inline" role="radiogroup" aria-label="${t("The action of the next step")}">
+        <div class="problem-options inline" role="radiogroup" aria-label="${t("The next step's action")}">
           ${verbs}
         </div>
         <p class="problem-hint">${full || hint}</p>

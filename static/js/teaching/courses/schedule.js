@@ -147,7 +147,7 @@ function scheduleRow(row, later, firstDay, zone) {
     opens !== null && t("Opens {date}", { date: shownDate(fromWallTime(opens, zone), zone) }),
     kind === "project" && options.source !== "gradescope" &&
     (options.trust_reports
-      ? t("scores are unchecked until you test the code")
+      ? t("scores are unverified until you test the code")
       : t("no scores until you test the code")),
   ]);
   const date = control(row, "date", {

@@ -77,7 +77,8 @@ function optionFields(editing, question, number, at) {
         <input type="radio" name="answer-${number}" .checked="${live(at === question.answer)}" @change="${mark}">
         <span>${t("This is the right answer")}</span>
       </label>
-      ${!question.is_fixed && conditionField(editing, prefix, option, t("Right if, after the last button"), offered)}
+      ${!question.is_fixed &&
+        conditionField(editing, prefix, option, t("Right if this is true after the last button"), offered)}
       ${textField(editing, prefix, option, "feedback", t("Feedback"), { rows: 2 })}
       ${question.options.length > MIN_OPTIONS && removeButton(t("Remove answer {n}", { n: at + 1 }), remove)}
     </div>

@@ -20,7 +20,7 @@ function describeFindings({ findings, judged, failed }) {
   if (failed && !findings) return "";
   if (!findings && judged.length === 1) return t("The one property that can be checked here holds.");
   if (!findings) return t("All {n} properties that can be checked here hold.", { n: judged.length });
-  return t("{findings:finding,|findings, each} on the Safety tab once the run gets there.", { findings });
+  return t("{findings:finding appears|findings appear} on the Safety tab as the run plays.", { findings });
 }
 
 /** @param {Imported} imported */

@@ -21,7 +21,7 @@ const VERDICT_TEXTS = {
   steady: t("Steady: leaders are stable, and votes rarely split."),
   fair: t("Fair: leaders are stable, but votes sometimes split. §5.6 recommends a factor of ten."),
   slow: t("Unstable: timers expire before votes can arrive. §5.6 recommends a factor of ten."),
-  deaf: t("No leader lasts: heartbeats come too late to reset the timers."),
+  deaf: t("Leaders don't last: heartbeats arrive too late to reset the timers."),
 };
 
 const MS = 1_000;

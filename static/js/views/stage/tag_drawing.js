@@ -120,7 +120,7 @@ const heightOf = (rows) => rows.reduce((sum, { height }) => sum + height, 0);
  */
 function isCrowded(ring, { width, height }) {
   const [spots, top] = [[...ring.spots.values()], UNRESERVED_TOP * ring.body];
-  // A line has some space above and below its letters.
+  // Ignore the padding above and below the text.
   const row = { left: -width / 2, right: width / 2, top: top + 2, bottom: top + height - 2 };
   return spots.some((one) => {
     const box = shifted(row, one);

@@ -34,8 +34,8 @@ import { newestKey, valueTexts } from "./values.js";
 /** @typedef {"fault"|"culprit"|"note"|"name"|"count"|"value"|"commit"} Look */
 /**
  * `isPast` marks what happened to a server earlier in a figure's step. Nothing else in the figure shows that, so such a
- * line may also use the spare line, or stand beside the role. A line that `isOptional` is left out rather than
- * drawn over a neighbor.
+ * line may also use the spare line, or appear beside the role. An optional line is left out rather than drawn over a
+ * neighbor.
  * @typedef {{look: Look, wordings: string[], isPast?: boolean, isOptional?: boolean}|({look: "meter"} & Meter)|Figure} Line
  */
 

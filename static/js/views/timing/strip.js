@@ -34,7 +34,7 @@ function describeCoverage({ sweep, move, predicted_us }) {
   if (is_sample) return t("Only a sample: {n:moment|moments} tried.", { n });
   return bands.length === 1
     ? t("The outcome is the same at all {n:moment|moments}.", { n })
-    : t("Tried {n:moment|moments}: every gap between two events.", { n });
+    : t("Tried {n:moment|moments}, covering every gap between two events.", { n });
 }
 
 /**

@@ -133,7 +133,7 @@ async def test_the_rule_of_the_bug_of_2015_loses_a_write(make_settings):
 @pytest.mark.parametrize(
     ("scenario", "now", "why"),
     [
-        ("the-ok", "S1 left x = 2 uncommitted.", "S1 knows of too few copies: 1 of the 2 needed."),
+        ("the-ok", "S1 left x = 2 uncommitted.", "S1 doesn't know of enough copies: 1 of the 2 needed."),
         ("the-vote", "S1 refused to vote for S3 in term 2.", "S1 has already given its vote to S2."),
         ("the-crash", "S2 refused to vote for S3 in term 2.", "S2 has already given its vote to S1."),
     ],

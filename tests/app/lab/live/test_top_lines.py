@@ -107,7 +107,7 @@ def test_the_second_line_names_the_cause_of_what_keeps_happening():
         f"{FIVE} heartbeat=400ms\nrun 800ms": "timers expire before a heartbeat arrives.",
         f"{FIVE} timers=manual\ntimeout S1; timeout S1": "too few votes arrived in time.",
         TYPED + "timeout S3; settle; timeout S3": "S3 was refused earlier: S3's last entry is from term 1",
-        TYPED + "timeout S1; settle": "S2 refuses until S1 finds where their logs agree.",
+        TYPED + "timeout S1; settle": "S2 rejects entries until S1 finds where their logs agree.",
     }
     for cause, texts in zip(causes.values(), told([broadcast_of(script)[1] for script in causes]), strict=True):
         assert any(cause in each["second"] for each in texts), cause

@@ -113,8 +113,6 @@ def test_hung_or_full_disk_is_explained() -> None:
     )
     told = why(outcome, beat)
     assert told.headline == "S1 sent heartbeats to S2 and S3."
-    assert (
-        "a heartbeat without entries says nothing else; entries after index 1 wait until they are written" in told.text
-    )
+    assert "an empty heartbeat depends on nothing else; entries after index 1 wait until they are written" in told.text
     idle = explain(outcome.session, outcome.branch, beat + 1, "S1", 1)
     assert (idle.headline, idle.text[-17:]) == ("S1 did nothing.", " S1's disk hangs.")

@@ -44,14 +44,14 @@ export function drawLog({ initial, entries, length, disabled }, log, change) {
     `;
   });
   const offers = entries.map((term, i) => {
-    const label = t("Append entry {number} of the message, of term {term}", { number: i + 1, term });
+    const label = t("Append the message's entry {number} (term {term})", { number: i + 1, term });
     const append = () => change([...log, term].slice(0, length));
     return html`<button type="button" aria-label="${label}" @click="${append}">${drawEntry(term)}</button>`;
   });
   const tools = html`
     <div class="card-log-tools">
       ${offers.length > 0 && html`<span class="card-offers"><b>${tc("server card", "Append")}</b>${offers}</span>`}
-      <span class="problem-hint">${t("Click an entry to delete it and all after it.")}</span>
+      <span class="problem-hint">${t("Click an entry to delete it and everything after it.")}</span>
     </div>
   `;
   const status = !disabled && log !== initial && t("Your log is now {terms}.", { terms: formatLog(log) });

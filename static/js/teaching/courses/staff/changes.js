@@ -32,7 +32,7 @@ const ACTIONS = {
   link_issued: t("Created a personal link"),
   work_deleted: t("Deleted work"),
   deletion_requested: t("Asked to delete their work"),
-  release_requested: t("Asked to give up a name"),
+  release_requested: t("Asked to release a name on the roster"),
   request_declined: t("Declined a request"),
   request_withdrawn: t("Withdrew a request"),
   assignment_added: t("Added an assignment"),

@@ -92,7 +92,7 @@ export function roundSummary({ assignment, title, students, mistakes, unread }) 
       <p class="muted">${factLine(facts)}</p>
       ${unread > 0 && warning(
         t("Pre-upgrade work from {n:student|students} isn't counted yet.", { n: unread }),
-        t("Reload the page to count more of it."),
+        t("Reload the page to include more of it."),
       )}
       ${common}
       <details>

@@ -24,7 +24,7 @@ function moveIn(movable) {
     `${title} (${clauses([KIND_LABELS[kind], shownDay(created), t("{n:student|students}", { n: students })])})`
   );
   const state = { index: 0 };
-  openDialog(t("Move in a lecture or homework"), {
+  openDialog(t("Move a lecture or homework into this course"), {
     fields: () =>
       field(t("Lecture or homework"), state, "index", {
         choices: Object.entries(labels),
@@ -103,7 +103,7 @@ export async function settingsView(context) {
     "outside",
     t("Single lectures and homework"),
     t("This server has lectures or homework that were created outside a course."),
-    button(t("Move in a lecture or homework"), () => moveIn(movable)),
+    button(t("Move a lecture or homework into this course"), () => moveIn(movable)),
   );
   const retention = section(
     "retention",

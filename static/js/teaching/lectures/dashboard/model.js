@@ -16,7 +16,7 @@ import { presentedStep, reachedSplits } from "../document.js";
 const GOAL_LABELS = {
   met: t("met"),
   partial: (/** @type {number} */ percent) => (percent > 0 ? t("partly, {percent}%", { percent }) : t("partly")),
-  given: t("the class had met it before"),
+  given: t("the class had already met it"),
   skipped: t("skipped"),
   lost: t("was met but no longer holds"),
   open: t("open"),

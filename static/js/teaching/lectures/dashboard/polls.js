@@ -19,7 +19,7 @@ function drawChart(poll) {
       t("{n} of {of} answered", { n: count(poll.answered), of: count(poll.of) })}</span></h2>
     <p class="dist-p">${poll ? poll.prompt : t("No question has been asked yet.")}</p>
     ${poll?.form ? ruleForm(poll.form) : html`<ul>${bars}</ul>`}
-    ${poll?.form?.rule && html`<p class="faint">${t("The outlined choices make a rule that holds.")}</p>`}
+    ${poll?.form?.rule && html`<p class="faint">${t("The outlined choices form a rule that holds.")}</p>`}
     ${poll?.isUngraded && html`<p class="faint">${t("This question doesn't earn points.")}</p>`}
     <p class="faint">${poll?.missed}</p>
   `;

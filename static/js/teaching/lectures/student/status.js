@@ -38,7 +38,7 @@ function presenting({ head }, ways) {
   return {
     key: `theirs ${head.control}`,
     title: t("{name} has control", { name: head.control_name ?? "" }),
-    text: t("The class follows. Take control back at any time."),
+    text: t("The class sees what they do. Take control back at any time."),
     button,
   };
 }
@@ -110,7 +110,7 @@ export function statusOf(known, place, over, ways) {
     return {
       key: `free ${leads}`,
       title: t("In {name}'s lecture", { name: head.presenter }),
-      text: t("Look wherever you like. The run belongs to the class."),
+      text: t("Look around freely. The whole class shares this run."),
       button: explores,
       more,
     };

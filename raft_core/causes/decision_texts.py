@@ -47,7 +47,7 @@ class Decided(Texts):
     ignored_reply = Text("left this reply from {sender} out of the count")
     won = Text("declared itself the winner of term {number}")
     waited_for_votes = Text("waited for more votes")
-    counted_copy = Text("counted {sender}'s reply as proof that the entry was stored")
+    counted_copy = Text("counted {sender}'s reply toward matchIndex")
     committed = Text("committed index {number}")
     left_uncommitted = Text("left index {number} uncommitted")
     accepted_change = Text("accepted a membership change")

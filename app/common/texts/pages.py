@@ -29,7 +29,7 @@ class Pages(Texts):
     own_raft_in_short = Text(
         "Your code runs the servers, and the tests attack it with crashes and lost messages, stage by stage."
     )
-    project_in_short = Text("The core path ends here. Put what you've learned into practice.")
+    project_in_short = Text("The core path ends here. Use what you've learned to build your own Raft.")
     several_evenings = Text("Several evenings")
     class_without_course = Text("A lecture doesn't need a course.")
     create_course = Text("Create a course")

@@ -169,7 +169,7 @@ export function messageMenu(id, state, recorded) {
     tip: t("The run is paused while this is open."),
     groups: [moves, [{ icon: "help", says: t("Why?"), key: "", action: { type: "inspect" } }, {
       icon: "fork",
-      says: recorded ? t("Go to just before it was sent") : t("Go back to before it was sent"),
+      says: recorded ? t("Go to just before it was sent") : t("Go back to just before it was sent"),
       key: "F",
       action: before,
     }]],

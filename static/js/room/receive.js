@@ -254,8 +254,8 @@ function noteDone(lab, id, done) {
 function describeSearchResult(search) {
   if (search.state === "failed") return t("The search ended early. {says}", { says: search.says ?? "" });
   return search.state === "found"
-    ? t("The search found a run that breaks the rule. {says}", { says: search.says })
-    : t("The search is over. It didn't find a run that breaks the rule.");
+    ? t("The search found a run that violates a property. {says}", { says: search.says })
+    : t("The search is over. It didn't find a run that violates a property.");
 }
 
 /**

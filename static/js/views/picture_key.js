@@ -52,7 +52,7 @@ export const MEANINGS = {
     committed: t("filled: committed, whether or not this server knows it"),
     conflict: t("hatched: differs from the leader's log, or from a committed entry"),
     doomed: t("committed, yet it differs from the leader's log: a safety violation"),
-    overwritten: t("replaced a committed entry: a broken promise"),
+    overwritten: t("replaced a committed entry: a safety violation"),
     configuration: t("a configuration: it adds or removes servers"),
     repeat: t("repeat: a client resent its request, which isn't applied again"),
     snapshot: t("snapshot: it replaces the entries up to an index"),

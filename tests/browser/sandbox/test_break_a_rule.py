@@ -165,6 +165,6 @@ def test_a_notice_reports_a_counterexample_when_the_panel_is_closed(lab: Lab, ru
     close = rules.get_by_role("button", name="Close this panel").element_handle()
     # The result could arrive between two separate clicks.
     find.evaluate("(find, close) => { find.click(); close.click(); }", close)
-    expect(lab.notices.get_by_text(re.compile("found a run that breaks the rule"))).to_be_visible()
+    expect(lab.notices.get_by_text(re.compile("found a run that violates a property"))).to_be_visible()
     lab.notices.get_by_role("button", name="Look").click()
     expect(lab.page.get_by_role("region", name="Rules").get_by_role("button", name="Play it")).to_be_visible()

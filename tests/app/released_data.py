@@ -21,6 +21,7 @@ RELEASES = (
     "ecfc47e2",
     "080a7934",
     "12995433",
+    "c86b1080",
 )
 FOREVER = {"keep_days": 36_500, "grade_days": 36_500}
 

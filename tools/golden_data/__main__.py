@@ -69,6 +69,8 @@ def record(folder: Path) -> None:
             "branches": rooms.finish_branching(recorder, restored),
             "sandbox": rooms.play_in_sandbox(recorder, folder / "sandbox.trace.jsonl"),
             "saved_alone": saved_work.save_alone(recorder, folder / "saved"),
+            "with_problems": saved_work.save_with_problems(recorder, folder / "with-problems"),
+            "unsigned": rooms.resume_unsigned(recorder),
             "zoned": saved_work.work_in_course(recorder, folder / "saved"),
             **teach(recorder, folder / "archives"),
         }

@@ -5,10 +5,11 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Final
 
-from tools.golden_data.recorder import GIVES_UP, ROUNDS, SCENARIOS, Json, Recorder
+from tools.golden_data.recorder import ELECTION, ELECTION_LESSON, GIVES_UP, ROUNDS, SCENARIOS, Json, Recorder
 
 SANDBOX: Final = ("timeout S1", "run 9s", "client c1 put x 1", "run 9s", "crash S2", "wipe S2", "restart S2", "run 9s")
 """A write, and the repair of a follower that has lost it."""
+SHUTDOWN: Final = ("remove S3 then=shutdown", "run 9s")
 
 
 def open_lessons(recorder: Recorder) -> dict[str, Json]:
@@ -49,7 +50,16 @@ def play_in_sandbox(recorder: Recorder, trace: Path) -> Json:
     """Play in a sandbox, which has the newest edition of the rules. Save its trace and return its seat."""
     opened = recorder.post("", "/api/rooms")
     seat = {"room": opened["room"], "key": opened["control"]}
-    for line in SANDBOX:
+    for line in (*SANDBOX, *SHUTDOWN):
         recorder.send(seat, "intervene", directive=line, branch="main", position=None)
     trace.write_text(recorder.trace(seat), encoding="utf-8")
     return {**seat, "last_position": recorder.context.rooms.find(seat["room"]).branch.last_position}
+
+
+def resume_unsigned(recorder: Recorder) -> Json:
+    """Open a lesson's trace without its signature, so that the room signs nothing. Return the seat."""
+    first = recorder.open_room(ELECTION_LESSON, ELECTION)
+    recorder.play_step(first, 0)
+    unsigned = "".join(recorder.trace(first).splitlines(keepends=True)[:-1])
+    opened = recorder.post("", "/api/rooms", trace=unsigned)
+    return recorder.summary({"room": opened["room"], "key": opened["control"]})

@@ -2,13 +2,17 @@
 
 from __future__ import annotations
 
+import json
 import subprocess
+import time
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final
 
 from app.checking.own_raft.stage import STAGES
+from raft_core.practice import ProblemKey, pose, solve
 from tools.golden_data.exports import COMMAND
+from tools.golden_data.problems import respond
 from tools.golden_data.recorder import ELECTION, ELECTION_LESSON, FUTURE, ROSTER, STUDENTS, Json, Recorder
 
 TIME_ZONE: Final = "Asia/Tokyo"
@@ -28,6 +32,37 @@ def save_alone(recorder: Recorder, folder: Path) -> Json:
     runs = [recorder.get("", f"/api/rooms/{seat['room']}/work?key={seat['key']}") for seat in (first, second)]
     traces = [trace for run in runs for trace in run["traces"]]
     return _write(recorder.post("", "/api/saved-work", traces=traces, name=LONE_STUDENT), folder / "alone.html")
+
+
+def save_with_problems(recorder: Recorder, folder: Path) -> Json:
+    """Play two steps, answer the scenario's problem wrongly and then rightly, and save that. Return the grade."""
+    seat = recorder.open_room(ELECTION_LESSON, ELECTION)
+    for step in range(2):
+        recorder.play_step(seat, step)
+    challenge = recorder.context.rooms.find(seat["room"]).guide.scenario.challenge
+    attempts = [_attempt(recorder, challenge, is_right=is_right) for is_right in (False, True)]
+    traces = recorder.get("", f"/api/rooms/{seat['room']}/work?key={seat['key']}")["traces"]
+    saved = recorder.post("", "/api/saved-work", traces=traces, name=LONE_STUDENT, browser="b1", attempts=attempts)
+    _write(saved, folder / "alone.html")
+    options = ["--scenarios", ELECTION, "--problems", "80", "--format", "json", "--data-dir", folder.parent / "data"]
+    printed = subprocess.run([*COMMAND, "grade", folder, *options], check=True, capture_output=True).stdout
+    [sheet] = json.loads(printed)["students"]
+    return [sheet["score"], sheet["possible"]]
+
+
+def _attempt(recorder: Recorder, challenge: Json, *, is_right: bool) -> Json:
+    """Draw a problem and answer it. Return the attempt as a browser keeps it."""
+    path, topic = f"/api/practice/{challenge.type}", f"&topic={challenge.topic}" if challenge.topic else ""
+    shown = recorder.get("", f"{path}?level={challenge.level}{topic}")
+    key = {"type": challenge.type, "level": challenge.level, "seed": shown["seed"], "version": shown["version"]}
+    answers = []
+    for part, _ in solve(pose(ProblemKey(**key))):
+        answers.append({"digest": shown["digest"], "response": respond(part, is_right=is_right)})
+        verdict = recorder.post("", f"{path}/answers", level=key["level"], seed=key["seed"], answers=answers)
+        if not (shown := verdict["next_part"]):
+            break
+    scenario = f"{ELECTION_LESSON}/{ELECTION}"
+    return {"scenario": scenario, "key": key, "answers": answers, "correct": is_right, "at_s": int(time.time())}
 
 
 def work_in_course(recorder: Recorder, folder: Path) -> Json:

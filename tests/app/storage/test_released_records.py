@@ -1,5 +1,6 @@
 """The records in a release's data folder still mean what they meant. `tools/golden_data` says what its users did."""
 
+import json
 import shutil
 import sqlite3
 import time
@@ -8,6 +9,7 @@ from contextlib import closing
 import httpx
 import pytest
 
+from app.cli import main
 from app.lab.saving.notes import unpacked
 from app.local_cluster.supervisor import run_cluster
 from app.teaching.lti.platforms import FILE as PLATFORMS_FILE
@@ -106,6 +108,18 @@ def test_answers_after_a_jump_a_skip_or_a_new_start_keep_their_points(release, e
     assert term.column() == {A: jumped + 1, B: jumped + 1, C: skipped, D: skipped}
     if release in RELEASES[11:]:
         check_saved_work(expected, admin, tmp_path, capsys)
+    if release in RELEASES[12:]:
+        check_attempts_and_unsigned_room(expected, admin, tmp_path, capsys)
+
+
+def check_attempts_and_unsigned_room(expected, admin, folder, capsys):
+    """Check the answers to problems in saved work, and that a run from an unsigned trace stays unsigned."""
+    options = "--scenarios=an-election", "--problems=80", "--format=json", "--data-dir", str(folder / "data")
+    assert main(["grade", str(folder / "with-problems"), *options]) == 0
+    [sheet] = json.loads(capsys.readouterr().out)["students"]
+    assert [sheet["score"], sheet["possible"]] == expected["with_problems"] == [20, 75]
+    check_rooms({"unsigned": expected["unsigned"]}, admin)
+    assert not admin.served.room(expected["unsigned"]["room"]).is_signable
 
 
 def check_saved_work(expected, admin, folder, capsys):

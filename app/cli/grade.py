@@ -10,9 +10,11 @@ from typing import TYPE_CHECKING, Final
 
 from app.cli.argument_types import whole_number
 from app.cli.dask_option import add_dask_option, pool_of
-from app.cli.files import ExpandPatterns, FileError, check_writable, print_error, read_whole, write_text
+from app.cli.files import ExpandPatterns, FileError, print_error
+from app.cli.grade_outputs import add_output_options, check_output_options, gradebook_people, write_grades
 from app.cli.keys import add_key_options, key_advice, key_of
 from app.cli.progress import ProgressBar
+from app.cli.table_files import roster_in
 
 if TYPE_CHECKING:
     from app.learning.judging.assignment import GradedLesson
@@ -21,17 +23,11 @@ if TYPE_CHECKING:
     from app.learning.lessons import Catalogue, Lesson
     from app.learning.lessons.history import LessonHistory
     from app.teaching.grading.lecture import LectureGrading
-    from app.teaching.grading.naming import Naming, Person
-    from app.teaching.grading.sheet import Book, Sheet
+    from app.teaching.grading.sheet import Book
     from app.teaching.grading.sources import Inventory, Source
     from app.teaching.grading.submissions import ClassGrades, Submissions
 
 BAD_INPUT: Final = 2
-MAX_BYTES: Final = 64 * 1024 * 1024
-"""The maximum size of a roster or gradebook."""
-FORMATS: Final = ("table", "json", "gradescope", "canvas-csv", "moodle-csv", "csv", "totals-csv", "xapi", "html")
-PER_STUDENT_FORMATS: Final = {"gradescope": ".json", "html": ".html"}
-"""Formats with a file for each student."""
 
 
 def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> None:
@@ -58,10 +54,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         type=whole_number(0, 100),
         help="the share of the points for the generated problems in saved work; homework gives them 80 (0)",
     )
-    parser.add_argument("--format", default="table", choices=FORMATS, dest="form", help="what to write (table)")
-    parser.add_argument(
-        "--out", metavar="PATH", help="the output file (stdout), or a folder if each student gets a file"
-    )
+    add_output_options(parser)
     add_lesson_options(parser)
     parser.add_argument(
         "--lesson-points", action="store_true", help="grade a lecture's or homework's export by whole lessons"
@@ -69,13 +62,6 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     add_key_options(parser)
     parser.add_argument("--names", action="store_true", help="show students' names instead of pseudonyms")
     parser.add_argument("--roster", metavar="FILE", type=Path, help="CSV: participant,name,id,login,email of students")
-    parser.add_argument(
-        "--gradebook", metavar="FILE", type=Path, help="with canvas-csv: an exported gradebook to fill in"
-    )
-    parser.add_argument("--assignment", metavar="NAME", help="what the platform calls it (the title of the lesson)")
-    parser.add_argument(
-        "--replays", action="store_true", help="with html: a page that replays each trace beside it, and links to it"
-    )
     parser.add_argument(
         "--tests", action="store_true", help="grade your own reports of `orbital-raft test --json`, one per student"
     )
@@ -104,18 +90,13 @@ def execute(chosen: argparse.Namespace) -> int:
 
 
 def _grade(chosen: argparse.Namespace) -> int:
-    from app.teaching.grading.formats.canvas import people_in
-
     _check_options(chosen)
     key = key_of(chosen)
     roster = roster_in(chosen.roster)
-    gradebook = people_in(_text(chosen.gradebook)) if chosen.gradebook is not None else []
+    gradebook = gradebook_people(chosen)
     submissions = _replay(chosen, key)
     grades = submissions.grades(key, roster, gradebook, with_names=chosen.names)
-    if chosen.form in PER_STUDENT_FORMATS:
-        _write_each(chosen, grades.book, grades.naming, submissions.sources if chosen.replays else {})
-    else:
-        _write(chosen.out, _whole(chosen, grades.book, grades.naming))
+    write_grades(chosen, grades, submissions.sources)
     for warning in (*_warnings(chosen, grades), *_maximum_advice(chosen, submissions, grades.book)):
         print_error(warning)
     unreadable = [result for result in submissions.results if result.status == "unreadable"]
@@ -334,113 +315,11 @@ def _revision(history: LessonHistory, lesson: str, revision: str) -> Lesson:
 
 
 def _check_options(chosen: argparse.Namespace) -> None:
-    if chosen.gradebook is not None and chosen.form != "canvas-csv":
-        raise FileError("--gradebook is filled in with --format canvas-csv")
     if chosen.tests and (chosen.replays or chosen.lesson is not None):
         raise FileError("--tests grades reports, which have no lesson and no replay")
     if chosen.tests and chosen.cluster is not None:
         raise FileError("--tests only reads reports, and doesn't need --cluster")
-    if chosen.replays and (chosen.form != "html" or chosen.out is None):
-        raise FileError("--replays go beside the pages of --format html, into the folder of --out")
-    if chosen.form not in PER_STUDENT_FORMATS:
-        check_writable(chosen.out)
-
-
-def _whole(chosen: argparse.Namespace, book: Book, naming: Naming) -> str:
-    """Return the grades in a single-file format, and print any warnings."""
-    from app.teaching.grading.formats.exports import export
-    from app.teaching.grading.formats.telling import revision_notes
-
-    gradebook = _text(chosen.gradebook) if chosen.gradebook is not None else None
-    exported = export(chosen.form, book, naming, chosen.assignment, gradebook)
-    among_warnings = revision_notes(book)
-    for note in exported.notes:
-        if note not in among_warnings:
-            print_error(note)
-    return exported.text
-
-
-def _write_each(chosen: argparse.Namespace, book: Book, naming: Naming, sources: Mapping[str, Source]) -> None:
-    """Write one file per student into a folder. A single student's output can go to a file or stdout."""
-    from app.teaching.grading.formats.files import files_of
-
-    def replays(sheet: Sheet, name: str) -> Mapping[str, str]:
-        return _write_replays(Path(chosen.out), sheet, name, sources)
-
-    if sources:
-        _make_folder(Path(chosen.out))
-    files = files_of(chosen.form, book, naming, replays if sources else None)
-    if (
-        not sources
-        and len(files) == 1
-        and (chosen.out is None or chosen.out.endswith(PER_STUDENT_FORMATS[chosen.form]))
-    ):
-        check_writable(chosen.out)
-        _write(chosen.out, next(iter(files.values())))
-        return
-    if chosen.out is None:
-        raise FileError(f"{len(files)} students get a file each; name their folder with --out")
-    folder = Path(chosen.out)
-    _make_folder(folder)
-    for name, text in files.items():
-        write_text(str(folder / name), text)
-    print(f"{len(files)} files in {folder}")
-
-
-def _write_replays(folder: Path, sheet: Sheet, name: str, sources: Mapping[str, Source]) -> Mapping[str, str]:
-    """Write a replay page for each of a student's main traces, and return the file names by scenario."""
-    from app.teaching.grading.formats.replays import main_replays, replay_page
-
-    written: dict[str, str] = {}
-    for scenario, result in main_replays(sheet).items():
-        written[scenario] = f"{name.removesuffix('.html')}.{scenario}.replay.html"
-        write_text(str(folder / written[scenario]), replay_page(sources[result.file_digest], result))
-    return written
-
-
-def _make_folder(folder: Path) -> None:
-    try:
-        folder.mkdir(parents=True, exist_ok=True)
-    except OSError as error:
-        raise FileError(f"cannot make the folder {folder}: {error.strerror or error}") from None
-
-
-def _write(out: str | None, text: str) -> None:
-    if out is None:
-        print(text, end="")
-    else:
-        write_text(out, text)
-
-
-def roster_in(path: Path | None) -> Mapping[str, Person]:
-    """Read a roster, or return an empty one if `path` is None. Raises FileError and RosterError."""
-    from app.teaching.roster_files.parser import parse_roster, read_roster
-
-    if path is None:
-        return {}
-    text = _text(path)
-    roster = read_roster(text)
-    if unused := parse_roster(text).unused:
-        print_error(f"{path}: these columns are not used: {', '.join(unused)}")
-    return roster
-
-
-def _text(path: Path) -> str:
-    """Read a workbook or a CSV file, and say what is guessed or left out. Raises FileError."""
-    from app.teaching.roster_files.table_files import TableFileError, read_with_notes
-
-    content = read_whole(str(path), MAX_BYTES)
-    try:
-        table, notes = read_with_notes(content)
-    except TableFileError as error:
-        raise FileError(f"{path}: {error}") from None
-    if table.encoding:
-        print_error(f"{path} is not UTF-8, so it is read as {table.encoding}; check: {table.readings[table.encoding]}")
-    if table.sheet:
-        print_error(f"{path} has several sheets; only {table.sheet!r} is read")
-    for note in notes:
-        print_error(f"{path}: {note}")
-    return table.text
+    check_output_options(chosen)
 
 
 def _names(text: str) -> list[str]:

@@ -9,8 +9,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from app.cli.files import FileError, check_writable, print_error
-from app.cli.grade import add_lesson_options, assignments_for, roster_in
+from app.cli.grade import add_lesson_options, assignments_for
 from app.cli.keys import add_key_options, key_of
+from app.cli.table_files import roster_in
 from app.teaching.autograders.toolchains import LANGUAGES, Toolchain
 
 if TYPE_CHECKING:

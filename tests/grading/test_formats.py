@@ -16,7 +16,8 @@ from app.cli import main
 from app.teaching.grading.formats.canvas import GradebookError, canvas_csv, fill_in
 from app.teaching.grading.formats.document import grades_document, gradescope_document
 from app.teaching.grading.formats.files import files_of
-from app.teaching.grading.formats.tables import csv_text, items_csv, moodle_csv, table_text
+from app.teaching.grading.formats.moodle import moodle_csv
+from app.teaching.grading.formats.tables import csv_text, items_csv, table_text
 from app.teaching.grading.formats.xapi import statements
 from app.teaching.grading.naming import Naming, Person, RosterError, read_roster
 from app.teaching.grading.sheet import Book, Sheet, book_of

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from app.cli import main
-from app.cli.grade import roster_in
+from app.cli.table_files import roster_in
 from app.teaching.grading.formats.canvas import canvas_csv, fill_in
 from app.teaching.grading.naming import Naming, Person, RosterError, read_roster
 from app.teaching.grading.sheet import Book, book_of

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from app.cli.grade import roster_in
+from app.cli.table_files import roster_in
 from app.common.errors import RequestError
 from app.teaching.courses.gradescope import read_scores
 from app.teaching.grading.formats.canvas import fill_columns, people_in

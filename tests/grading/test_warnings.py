@@ -5,7 +5,7 @@ import re
 import pytest
 
 from app.cli import main
-from app.cli.grade import FORMATS
+from app.cli.grade_outputs import FORMATS
 from tests.grading.sessions import KEY, LESSON, changed, session, signed, wrong
 
 

@@ -17,7 +17,7 @@ from app.teaching.courses.registry import Courses
 from app.teaching.courses.texts import CourseNotes
 from app.teaching.grading.formats.columns import Column
 from app.teaching.grading.formats.exports import Export, export_columns
-from app.teaching.grading.formats.tables import MOODLE_MAX_POINTS, exceeds_moodle
+from app.teaching.grading.formats.moodle import MOODLE_MAX_POINTS, exceeds_moodle
 from app.teaching.grading.formats.telling import number
 from app.teaching.roster_files.people import plain
 from app.teaching.sessions.roster_documents import attempt_notes

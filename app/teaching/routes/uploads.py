@@ -17,6 +17,7 @@ from app.learning.practice.documents import translate
 from app.teaching.context import Context
 from app.teaching.grading.sources import MAX_BYTES, MAX_FILES
 from app.teaching.grading.uploads import jobs
+from app.teaching.grading.uploads.export_file import ExportRequest
 from app.teaching.grading.uploads.files import MAX_PART_BYTES, MAX_TOTAL_BYTES
 from app.teaching.grading.uploads.registry import KEEP_HOURS, TraceUpload
 from app.teaching.grading.uploads.texts import UploadTexts
@@ -123,7 +124,7 @@ def uploads_router(context: Context) -> APIRouter:
     async def export(request: Request, identity: str, choices: Choices) -> JSONResponse:
         """Return the grades as a file."""
         upload = find(request, identity)
-        wanted = await auth.body(request, jobs.ExportRequest, 2 * MAX_TABLE_BYTES)
+        wanted = await auth.body(request, ExportRequest, 2 * MAX_TABLE_BYTES)
         file = await uploads.run(upload, jobs.exported_file, choices, wanted, context.words(request).tag)
         return JSONResponse(file, headers=NO_STORE)
 

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final
 
+from app.teaching.grading.formats.tables import csv_text
 from app.teaching.grading.formats.telling import number
 from app.teaching.grading.sheet import Book
+from app.teaching.roster_files.people import Person
 
 EXCUSED: Final = "EX"
 """Canvas's mark for an excused student. The spreadsheet uses it too."""
@@ -55,3 +57,22 @@ def column_of(book: Book, title: str | None) -> Column:
     name = title or (book.sheets[0].assignment.title if book.sheets else "Orbital Raft")
     points = {sheet.student: sheet.score for sheet in book.sheets}
     return Column(name, book.possible if book.sheets else None, points)
+
+
+def spreadsheet(people: Mapping[str, Person], columns: Sequence[Column]) -> str:
+    """Return a CSV with a row of possible points, and a row for each student with their total.
+
+    If anybody is excused or has a withheld score, a last column has each student's own maximum.
+    """
+    possible = number(sum(column.possible_for(None) for column in columns))
+    rows: list[Sequence[object]] = [
+        ("Name", "ID", "Login", "Email", *(column.title for column in columns), "Total", "Out of"),
+        ("Points Possible", "", "", "", *(column.possible_cell for column in columns), possible, possible),
+    ]
+    for student, person in people.items():
+        total = number(sum(number(column.points.get(student, 0)) for column in columns))
+        points = (column.cell(student) for column in columns)
+        own_possible = number(sum(column.possible_for(student) for column in columns))
+        rows.append((person.name, person.id, person.login, person.email, *points, total, own_possible))
+    maximums_differ = any(column.excused or column.withheld for column in columns)
+    return csv_text(rows if maximums_differ else (row[:-1] for row in rows))

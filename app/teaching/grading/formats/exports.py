@@ -18,19 +18,16 @@ from app.teaching.grading.formats.canvas import (
     fill_in,
     is_excused,
 )
-from app.teaching.grading.formats.columns import Column
+from app.teaching.grading.formats.columns import Column, spreadsheet
 from app.teaching.grading.formats.document import grades_document
-from app.teaching.grading.formats.tables import (
+from app.teaching.grading.formats.moodle import (
     MOODLE_MAX_POINTS,
     exceeds_moodle,
     is_in_moodle,
-    items_csv,
     moodle_csv,
     moodle_table,
-    spreadsheet,
-    table_text,
-    totals_csv,
 )
+from app.teaching.grading.formats.tables import items_csv, table_text, totals_csv
 from app.teaching.grading.formats.telling import number, revision_notes
 from app.teaching.grading.formats.xapi import statements
 from app.teaching.grading.naming import Naming

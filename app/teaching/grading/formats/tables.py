@@ -1,14 +1,13 @@
-"""Tabular grade output: terminal tables, generic CSV and Moodle CSV."""
+"""Tabular grade output: terminal tables and generic CSV."""
 
 from __future__ import annotations
 
 import csv
 import io
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Sequence
 from typing import Final
 
 from app.learning.judging.results import SAYS_STATUS, Result
-from app.teaching.grading.formats.columns import Column, column_of
 from app.teaching.grading.formats.telling import (
     SAYS_STATE,
     answer_says,
@@ -26,10 +25,6 @@ from app.teaching.spreadsheets import for_excel
 
 FORMULA: Final = ("=", "+", "-", "@", "\t", "\r")
 """Prefixes that make a spreadsheet evaluate a cell. They are escaped because students choose their own names."""
-MOODLE_MAX_POINTS: Final = 100
-"""The default maximum of a grade item in Moodle, which refuses a whole file if one grade is above the maximum."""
-MOODLE_FEEDBACK: Final = "Feedback comments"
-MOODLE_IDENTITY: Final = ("Full name", "Username", "ID number", "Email address")
 NUMBERED: Final = ("student", "lesson", "scenario", "kind", "item", "title", "points", "worth", "state")
 COLUMNS: Final = (*NUMBERED, "position", "time", "says", "trace", "signature", "days_late")
 
@@ -182,89 +177,3 @@ def _items(sheet: Sheet, naming: Naming) -> Iterable[Sequence[object]]:
     for problem in sheet.problems:
         item = (problem.scenario, "problem", problem.id, problem.title, number(problem.earned), number(problem.worth))
         yield (student, lesson, *item, problem.state, "", "", problem.says, "", "", rubric.days_late(problem.earned_s))
-
-
-def moodle_csv(book: Book, naming: Naming, title: str | None = None) -> str:
-    """Return a CSV with each student's grade and feedback. Columns are mapped during the Moodle import.
-
-    Students without a username, ID number or e-mail address are omitted, because Moodle would assign their grade to the
-    student in the previous row. Grades are scaled to at most 100 points, or Moodle would reject the file.
-    """
-    scale = MOODLE_MAX_POINTS / book.possible if exceeds_moodle(book.possible) else 1
-    columns = (*MOODLE_IDENTITY, column_of(book, title).title, "Maximum grade", MOODLE_FEEDBACK)
-    rows = []
-    for sheet in book.sheets:
-        person = naming.person(sheet.student)
-        if not is_in_moodle(person):
-            continue
-        points = number(sheet.score * scale), number(sheet.possible * scale)
-        rows.append((person.name, person.login, person.id, person.email, *points, _feedback(sheet)))
-    return csv_text([columns, *rows])
-
-
-def moodle_table(people: Mapping[str, Person], columns: Sequence[Column]) -> str:
-    """Return a CSV like `moodle_csv` for several assignments, without scaling them.
-
-    Moodle cannot import an excuse, so the grade is empty. A second column has the comments, and says who is excused.
-    """
-    commented = [column for column in columns if column.comments or column.excused or column.feedback is not None]
-    is_single = len(columns) == 1 and columns[0].feedback is not None
-    feedback_titles = [MOODLE_FEEDBACK] if is_single else [f"{column.title} (feedback)" for column in commented]
-    titles = (*(column.title for column in columns), *feedback_titles)
-    rows: list[Sequence[object]] = [(*MOODLE_IDENTITY, *titles)]
-    for student, person in people.items():
-        if is_in_moodle(person):
-            points = (column.cell(student, excused="") for column in columns)
-            comments = (_comment(each, student) for each in commented)
-            rows.append((person.name, person.login, person.id, person.email, *points, *comments))
-    return csv_text(rows)
-
-
-def spreadsheet(people: Mapping[str, Person], columns: Sequence[Column]) -> str:
-    """Return a CSV with a row of possible points, and a row for each student with their total.
-
-    If anybody is excused or has a withheld score, a last column has each student's own maximum.
-    """
-    possible = number(sum(column.possible_for(None) for column in columns))
-    rows: list[Sequence[object]] = [
-        ("Name", "ID", "Login", "Email", *(column.title for column in columns), "Total", "Out of"),
-        ("Points Possible", "", "", "", *(column.possible_cell for column in columns), possible, possible),
-    ]
-    for student, person in people.items():
-        total = number(sum(number(column.points.get(student, 0)) for column in columns))
-        points = (column.cell(student) for column in columns)
-        own_possible = number(sum(column.possible_for(student) for column in columns))
-        rows.append((person.name, person.id, person.login, person.email, *points, total, own_possible))
-    maximums_differ = any(column.excused or column.withheld for column in columns)
-    return csv_text(rows if maximums_differ else (row[:-1] for row in rows))
-
-
-def is_in_moodle(person: Person) -> bool:
-    """Return whether the student has an identifier that Moodle can match."""
-    return bool(person.login or person.id or person.email)
-
-
-def exceeds_moodle(possible: float) -> bool:
-    """Return whether a maximum is above Moodle's default. It is rounded, because a sum of weights may be inexact."""
-    return number(possible) > MOODLE_MAX_POINTS
-
-
-def _comment(column: Column, student: str) -> str:
-    if student in column.excused:
-        return "Excused"
-    return " ".join(texts[student] for texts in (column.comments, column.feedback) if texts and texts.get(student))
-
-
-def _feedback(sheet: Sheet) -> str:
-    told = []
-    for scenario, result in sheet.scenarios:
-        if result is None:
-            told.append(f"{scenario.title}: not handed in.")
-        elif result.verified:
-            told.append(f"{scenario.title}: {number(result.score)} of {number(result.possible)}.")
-        else:
-            told.append(f"{scenario.title}: {result_says(result)}")
-    if sheet.problems:
-        earned = number(sum(problem.earned for problem in sheet.problems))
-        told.append(f"Generated problems: {earned} of {number(sheet.assignment.problem_points)}.")
-    return " ".join(told)

@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import json
 import pickle
-from base64 import b64encode
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Annotated, Final, Generic, Literal, TypeVar, cast
+from typing import Annotated, Generic, Literal, TypeVar, cast
 
-from pydantic import BaseModel, ConfigDict, Field
+from pydantic import BaseModel, Field
 
 from app.common.errors import RequestError, as_sentence, message_of
 from app.common.languages import load_languages
@@ -19,36 +18,19 @@ from app.learning.judging.compile import NamedRevisions
 from app.learning.judging.results import Result
 from app.learning.judging.rubric import RubricError
 from app.learning.practice.documents import translate
-from app.teaching.grading.formats.canvas import GradebookError, people_in
-from app.teaching.grading.formats.dashboard import zipped
-from app.teaching.grading.formats.exports import SINGLE_LESSON_FORMATS, ExportError, export
-from app.teaching.grading.formats.files import ENDINGS, files_of
 from app.teaching.grading.formats.replays import has_replay, main_replays, replay_page
 from app.teaching.grading.formats.report import report_page
 from app.teaching.grading.judge import Grader, apply_signature
 from app.teaching.grading.lecture import find_grading
-from app.teaching.grading.naming import RosterError, read_roster
 from app.teaching.grading.sources import Source, SourceError, take_inventory
 from app.teaching.grading.submissions import Submissions
+from app.teaching.grading.uploads.export_file import ExportRequest, file_of, people_of
 from app.teaching.grading.uploads.overview import overview_of
 from app.teaching.grading.uploads.texts import UploadTexts
 from app.teaching.grading.weights import HOMEWORK_WEIGHTS
 from app.teaching.grading.work import grade_one, named_revisions
 
 T = TypeVar("T")
-
-Form = Literal["totals-csv", "csv", "canvas-csv", "moodle-csv", "html", "gradescope", "json", "xapi", "table"]
-FILE_NAMES: Final[dict[Form, str]] = {
-    "totals-csv": "grades.csv",
-    "csv": "grades-in-detail.csv",
-    "canvas-csv": "grades-for-canvas.csv",
-    "moodle-csv": "grades-for-moodle.csv",
-    "html": "reports.zip",
-    "gradescope": "grades-for-gradescope.zip",
-    "json": "grades.json",
-    "xapi": "grades.xapi.jsonl",
-    "table": "grades.txt",
-}
 
 
 class Choices(BaseModel):
@@ -71,18 +53,6 @@ class Choices(BaseModel):
     def joins(self) -> dict[int, int]:
         """The decisions by the numbers of their bundles."""
         return {int(bundle): int(joined) for bundle, joined in (each.split("-") for each in self.join)}
-
-
-class ExportRequest(BaseModel):
-    """A format of `orbital-raft grade`, with the texts of its options' files."""
-
-    model_config = ConfigDict(extra="forbid", strict=True)
-
-    form: Form
-    names: bool = True
-    roster: str = ""
-    gradebook: str | None = None
-    assignment: str | None = Field(None, max_length=200)
 
 
 @dataclass(slots=True, frozen=True)
@@ -183,25 +153,11 @@ def run_page(replayed: Replayed, digest: str) -> str:
 
 def exported_file(replayed: Replayed, choices: Choices, wanted: ExportRequest, language: str) -> ExportedFile:
     """Return what the command writes. The formats with a file for each student become an archive."""
-    gradebook = wanted.gradebook if wanted.form == "canvas-csv" else None
-    try:
-        roster, people = read_roster(wanted.roster) if wanted.roster else {}, people_in(gradebook) if gradebook else []
-        found = _counted(replayed.unpack(choices), choices).grades(
-            replayed.key, roster, people, with_names=wanted.names, joins=choices.joins
-        )
-        if wanted.form in SINGLE_LESSON_FORMATS and len({each.assignment.lesson for each in found.book.sheets}) > 1:
-            raise ExportError(UploadTexts.one_lesson())
-        notes: Sequence[str] = ()
-        if wanted.form in ENDINGS:
-            content = zipped(files_of(wanted.form, found.book, found.naming))
-        else:
-            exported = export(wanted.form, found.book, found.naming, wanted.assignment, gradebook or None)
-            content, notes = exported.text.encode(), exported.notes
-    except (RosterError, GradebookError, ExportError) as error:
-        raise RequestError("bad_export", as_sentence(message_of(error)), where="body", status=422) from None
-    words = load_languages().words(language)
-    name = f"orbital-raft-{FILE_NAMES[wanted.form]}"
-    return {"name": name, "content": b64encode(content).decode(), "notes": [words(as_sentence(each)) for each in notes]}
+    roster, people = people_of(wanted)
+    found = _counted(replayed.unpack(choices), choices).grades(
+        replayed.key, roster, people, with_names=wanted.names, joins=choices.joins
+    )
+    return file_of(found, wanted, language)
 
 
 def _counted(submissions: Submissions, choices: Choices) -> Submissions:

@@ -1,0 +1,78 @@
+"""The file that the page *Grade traces* saves."""
+
+from __future__ import annotations
+
+from base64 import b64encode
+from collections.abc import Mapping, Sequence
+from typing import Final, Literal
+
+from pydantic import BaseModel, ConfigDict, Field
+
+from app.common.errors import RequestError, as_sentence, message_of
+from app.common.languages import load_languages
+from app.common.wire.course.grades import ExportedFile
+from app.teaching.grading.formats.canvas import GradebookError, people_in
+from app.teaching.grading.formats.dashboard import zipped
+from app.teaching.grading.formats.exports import SINGLE_LESSON_FORMATS, ExportError, export
+from app.teaching.grading.formats.files import ENDINGS, files_of
+from app.teaching.grading.naming import RosterError, read_roster
+from app.teaching.grading.submissions import ClassGrades
+from app.teaching.grading.uploads.texts import UploadTexts
+from app.teaching.roster_files.people import Person
+
+Form = Literal["totals-csv", "csv", "canvas-csv", "moodle-csv", "html", "gradescope", "json", "xapi", "table"]
+FILE_NAMES: Final[dict[Form, str]] = {
+    "totals-csv": "grades.csv",
+    "csv": "grades-in-detail.csv",
+    "canvas-csv": "grades-for-canvas.csv",
+    "moodle-csv": "grades-for-moodle.csv",
+    "html": "reports.zip",
+    "gradescope": "grades-for-gradescope.zip",
+    "json": "grades.json",
+    "xapi": "grades.xapi.jsonl",
+    "table": "grades.txt",
+}
+
+
+class ExportRequest(BaseModel):
+    """A format of `orbital-raft grade`, with the texts of its options' files."""
+
+    model_config = ConfigDict(extra="forbid", strict=True)
+
+    form: Form
+    names: bool = True
+    roster: str = ""
+    gradebook: str | None = None
+    assignment: str | None = Field(None, max_length=200)
+
+
+def people_of(wanted: ExportRequest) -> tuple[Mapping[str, Person], list[Person]]:
+    """Return the request's roster, and the students in its gradebook. Raises RequestError."""
+    gradebook = wanted.gradebook if wanted.form == "canvas-csv" else None
+    try:
+        return read_roster(wanted.roster) if wanted.roster else {}, people_in(gradebook) if gradebook else []
+    except (RosterError, GradebookError) as error:
+        raise _refusal(error) from None
+
+
+def file_of(found: ClassGrades, wanted: ExportRequest, language: str) -> ExportedFile:
+    """Return the grades in the requested format. Raises RequestError."""
+    gradebook = wanted.gradebook if wanted.form == "canvas-csv" else None
+    try:
+        if wanted.form in SINGLE_LESSON_FORMATS and len({each.assignment.lesson for each in found.book.sheets}) > 1:
+            raise ExportError(UploadTexts.one_lesson())
+        notes: Sequence[str] = ()
+        if wanted.form in ENDINGS:
+            content = zipped(files_of(wanted.form, found.book, found.naming))
+        else:
+            exported = export(wanted.form, found.book, found.naming, wanted.assignment, gradebook or None)
+            content, notes = exported.text.encode(), exported.notes
+    except (GradebookError, ExportError) as error:
+        raise _refusal(error) from None
+    words = load_languages().words(language)
+    name = f"orbital-raft-{FILE_NAMES[wanted.form]}"
+    return {"name": name, "content": b64encode(content).decode(), "notes": [words(as_sentence(each)) for each in notes]}
+
+
+def _refusal(error: ValueError) -> RequestError:
+    return RequestError("bad_export", as_sentence(message_of(error)), where="body", status=422)

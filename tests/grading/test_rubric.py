@@ -152,3 +152,25 @@ def test_no_break_spaces_in_a_rubric_are_read_as_spaces(tmp_path) -> None:
     path.write_text("goals:\u00a00\npoints:\n\u00a0\u00a0an-election/stands: 2\n", encoding="utf-8")
     rubric = rubric_in(path)
     assert (rubric.goals, dict(rubric.worth)) == (0, {"an-election/stands": 2})
+
+
+@pytest.mark.parametrize(
+    ("name", "text", "says"),
+    [
+        ("r.yaml", "", "it is empty"),
+        ("r.yaml", "# total: 10\n", "it is empty"),
+        ("r.json", "{}", "it is empty"),
+        ("r.yaml", "due:\nlate_per_day: 10\n", "due: the value is missing on line 1"),
+        ("r.yaml", "total: 10\nTotal: 20\n", "total: this key appears 2 times"),
+        ("r.json", '{"points": {"a/b": 1, "a/b": 2}}', "a/b: this key appears 2 times"),
+        ("r.yaml", "late_per_day: 010\n", "late_per_day: write 010 as a plain number"),
+        ("r.yaml", "grace_minutes: 15:00\n", "grace_minutes: write 15:00 as a plain number"),
+        ("r.yaml", "answers: no\n", "answers: false is not a value"),
+        ("r.yaml", "points: 0\n", "points: 0 is not a value"),
+        ("r.yaml", "due: 2027-02-30\n", "due: '2027-02-30' is not a time"),
+    ],
+)
+def test_rubric_file_is_refused_instead_of_misread(tmp_path: Path, name: str, text: str, says: str) -> None:
+    (tmp_path / name).write_text(text, encoding="utf-8")
+    with pytest.raises(RubricError, match=says):
+        rubric_in(tmp_path / name)

@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Collection, Iterable, Mapping
+import re
+from collections import Counter
+from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
 from pathlib import Path
+from typing import Any
 
 import yaml
 
@@ -76,7 +79,43 @@ def rubric_in(path: Path) -> Rubric:
     try:
         # Text that is copied from a web page often has no-break spaces, which YAML does not treat as spaces.
         text = text_of(content).replace("\N{NO-BREAK SPACE}", " ")
-        return read_rubric(json.loads(text) if path.suffix.lower() == ".json" else yaml.safe_load(text) or {})
-    except (yaml.YAMLError, TextError, json.JSONDecodeError, RecursionError) as error:
+        is_json = path.suffix.lower() == ".json"
+        document = json.loads(text, object_pairs_hook=_mapping_of) if is_json else yaml.load(text, _RubricLoader)  # noqa: S506 - it is a SafeLoader
+    except RubricError:
+        raise
+    except (yaml.YAMLError, TextError, ValueError, RecursionError) as error:
         says = " ".join(str(error).split())
         raise RubricError(f"it cannot be read: {says}") from None
+    if not document:
+        raise RubricError("it is empty; write lines such as total: 100, or leave it out for the lesson's points")
+    return read_rubric(document)
+
+
+class _RubricLoader(yaml.SafeLoader):
+    """A YAML loader that refuses what YAML would read differently than its author meant."""
+
+    def construct_mapping(self, node: yaml.MappingNode, deep: bool = False) -> dict[Hashable, Any]:
+        super().construct_mapping(node, deep)
+        for key, value in node.value:
+            if value.value == "":
+                raise RubricError(f"{key.value}: the value is missing on line {key.start_mark.line + 1}")
+            # YAML reads 010 as 8, and 1:30 as 90.
+            if value.tag.endswith((":int", ":float")) and re.match(r"0\d+$|.*:", value.value):
+                raise RubricError(f"{key.value}: write {value.value} as a plain number, without a leading 0 or a colon")
+        return _mapping_of([(self.construct_object(key), self.construct_object(value)) for key, value in node.value])
+
+
+# `read_rubric` parses dates, and names the key of an impossible one.
+_RubricLoader.add_constructor("tag:yaml.org,2002:timestamp", lambda _, node: node.value)
+
+
+def _mapping_of(pairs: Sequence[tuple[Any, Any]]) -> dict[Hashable, Any]:
+    """Return a file's mapping. Raises RubricError for a repeated key, or a value that would count as none."""
+    counts = Counter(str(key).lower() for key, _ in pairs)
+    for key, value in pairs:
+        name = str(key).lower()
+        if counts[name] > 1:
+            raise RubricError(f"{key}: this key appears {counts[name]} times; keep one")
+        if value is False or (value == 0 and name in ("points", "scenarios", "answers")):
+            raise RubricError(f"{key}: {str(value).lower()} is not a value for this key")
+    return dict(pairs)

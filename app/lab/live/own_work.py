@@ -21,7 +21,7 @@ class Fork(Protocol):
 
 @dataclass(slots=True, frozen=True)
 class OwnTrace:
-    """One trace to export, with the student's own `points` out of `possible`.
+    """One trace to export, with the student's own `points`.
 
     Up to the position `given_until`, the run is the presenter's work.
     """
@@ -30,7 +30,6 @@ class OwnTrace:
     extras: Extras
     given_until: int | None = None
     points: int | None = None
-    possible: int | None = None
 
 
 def entries_of_private_room(room: Room, fork: Fork | None) -> list[OwnTrace]:
@@ -52,8 +51,7 @@ def entries_of_private_room(room: Room, fork: Fork | None) -> list[OwnTrace]:
         if not entries or goals - known:
             known |= goals
             given = given_until(branch, fork) if fork is not None else None
-            possible = guide.goals(branch).possible_points
-            entries.append(OwnTrace(branch, guide.extras(branch), given, points[branch], possible))
+            entries.append(OwnTrace(branch, guide.extras(branch), given, points[branch]))
     return entries
 
 

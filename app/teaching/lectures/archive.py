@@ -3,10 +3,8 @@
 from __future__ import annotations
 
 import asyncio
-import csv
 from collections.abc import AsyncIterator, Container, Iterator, Sequence
 from dataclasses import dataclass, replace
-from io import StringIO
 from time import gmtime, time
 from typing import Final
 from zipfile import ZIP_DEFLATED, ZipFile
@@ -19,17 +17,16 @@ from app.lab.live.own_work import OwnTrace, entries_of_private_room
 from app.lab.live.recording import header_of, sign
 from app.lab.live.room import Room
 from app.learning.lessons.marks import PRESENTER
-from app.teaching.grading.formats.tables import FORMULA
+from app.teaching.grading.formats.tables import csv_text
 from app.teaching.grading.lecture import LectureGrading, write_grading
 from app.teaching.grading.sources import GRADING
 from app.teaching.lectures.session import LectureSession
 from app.teaching.lectures.state import Member, Poll, Private, Round, Vote
-from app.teaching.spreadsheets import for_excel
 from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Answered, Extras
 
 INDEX: Final = "members.csv"
-COLUMNS: Final = ("participant", "name", "file", "kind", "lesson", "left_class_at", "points", "possible_points")
+COLUMNS: Final = ("participant", "name", "file", "kind", "lesson", "left_class_at")
 
 
 @dataclass(slots=True, frozen=True)
@@ -65,9 +62,7 @@ async def archive(
     `grading` is included for `orbital-raft grade`.
     """
     sink = _Sink()
-    index = StringIO()
-    table = csv.writer(index)
-    table.writerow(COLUMNS)
+    index: list[Sequence[object]] = [COLUMNS]
     with ZipFile(sink, "w", ZIP_DEFLATED) as folder:
         for job in list_jobs(session, only):
             was_awake = session.known_room(job.room) is not None
@@ -79,7 +74,7 @@ async def archive(
                 if lost is not None:
                     lost.append(job)
                 # List the lost room, so that the missing work is noticed.
-                table.writerow([_text(participant), _text(shown), "", f"{job.kind}, lost", "", left_at, "", ""])
+                index.append((participant, shown, "", f"{job.kind}, lost", "", left_at))
                 continue
             lesson = room.lesson_name
             for entry in _entries(job, room):
@@ -87,13 +82,12 @@ async def archive(
                 text = sign(await room.trace(entry.branch, header, entry.extras, room.give_way), signer)
                 name = f"{_folder(job.member, names)}/{job.kind}-{room.id[:6]}-{entry.branch.id}.trace.jsonl"
                 _write(folder, name, text)
-                told = [participant, shown, name, job.kind, lesson, left_at, entry.points, entry.possible]
-                table.writerow([_text(cell) if isinstance(cell, str) else cell for cell in told])
+                index.append((participant, shown, name, job.kind, lesson, left_at))
             if job.private is not None and not was_awake and not room.viewers:
                 session.rooms.close(room, "idle", Errors.room_closed_after_viewing())
             yield sink.take()
             await asyncio.sleep(0)
-        _write(folder, INDEX, for_excel(index.getvalue()))
+        _write(folder, INDEX, csv_text(index))
         if grading is not None:
             _write(folder, GRADING, write_grading(grading, signer.key))
     yield sink.take()
@@ -205,10 +199,6 @@ def _folder(member: Member, names: bool) -> str:
     safe = "".join(letter if letter.isalnum() or letter in " -_" else "_" for letter in member.name)
     # A leading "-" would make the file's cell in the index look like a formula.
     return f"{safe.strip(' -')} ({member.pseudonym})".strip()
-
-
-def _text(cell: str) -> str:
-    return f"'{cell}" if cell.startswith(FORMULA) else cell
 
 
 def _write(folder: ZipFile, name: str, text: str) -> None:

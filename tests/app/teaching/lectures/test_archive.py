@@ -109,7 +109,7 @@ def test_index_lists_private_rooms_and_followed_sessions(serve: Serve) -> None:
     }
     own = entries[names["=Ben/.."], "own"]
     assert (own["lesson"], own["left_class_at"]) == ("the-raft-algorithm/an-election", "0")
-    assert int(own["points"]) > 0
+    assert "points" not in own, "a file's own points aren't its student's grade"
     followed = read_trace(files[entries[names["Ada"], "followed"]["file"]])
     (answer,) = followed.answers
     assert (answer.choice, answer.correct) == ("asks", False)

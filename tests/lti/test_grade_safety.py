@@ -203,12 +203,63 @@ def test_a_first_score_waits_for_moodles_grade_and_then_arrives(served, school):
     wait_until(lambda: school.scores)
 
 
-def test_a_platform_that_denies_reading_grades_still_gets_scores(served, school):
+@pytest.mark.parametrize("product", ["canvas", "brightspace"])
+def test_a_score_waits_for_staff_if_the_platform_denies_reading_grades(served, school, product):
+    school.product = product
+    teacher = launch(served, school, "okafor", "week-3")
+    launch(served, school, "ada", "week-3")
+    correction = f"{assignment_api(served, 'ada')}/correction"
+    teacher.ask("PUT", correction, {"points": 1})
+    wait_for_score(school, 1)
+    lacks_scope = (401, '{"errors":{"type":"unauthorized","message":"Insufficient permissions"}}')
+    for points, denial in enumerate([lacks_scope, (403, ""), (404, ""), (200, "{}")], 2):
+        wait_until_sent(served)
+        school.failures = {RESULTS: denial}
+        teacher.ask("PUT", correction, {"points": points})
+        if denial[0] == 404:
+            wait_until(lambda: refusals(served, teacher) == ["no_column"])
+            teacher.ask("POST", f"{assignment_api(served)}/platform/resend", {"refusal": "no_column"})
+        wait_until(lambda: refusals(served, teacher) == ["unreadable_grade"])
+        teacher.ask("POST", f"{homework_api(served)}/scores", {})
+        wait_until_sent(served)
+        assert school.scores[-1]["scoreGiven"] == points - 1
+        teacher.ask("POST", f"{assignment_api(served)}/platform/resend", {"refusal": "unreadable_grade"})
+        wait_for_score(school, points)
+
+
+def test_a_first_score_waits_for_staff_without_the_permission_to_read_results(served, school):
+    teacher = launch(served, school, "okafor", "week-3")
+    line = open_room(served, launch(served, school, "ada", "week-3"))
+    (connection,) = connections_of(served)
+    served.run(connection.update_link("week-3", may_read_results=False))
+    work(line)
+    wait_until(lambda: refusals(served, teacher) == ["unreadable_grade"])
+    assert school.scores == []
+
+
+@pytest.mark.parametrize("status", [400, 422])
+def test_canvas_gets_a_score_again_after_a_temporary_refusal(served, school, status):
+    school.product, school.refuses_scores_with = "canvas", status
+    teacher = launch(served, school, "okafor", "week-3")
+    work(open_room(served, launch(served, school, "ada", "week-3")))
+    wait_until(lambda: "may be unpublished" in link_status(served, teacher)["error"])
+    school.refuses_scores_with = 0
+    wait_until(lambda: school.scores)
+
+
+def test_sending_again_after_another_refusal_keeps_a_teachers_grade(served, school):
     school.product = "canvas"
     teacher = launch(served, school, "okafor", "week-3")
     launch(served, school, "ada", "week-3")
-    denials = [(401, '{"errors":{"type":"unauthorized","message":"Insufficient permissions"}}'), (403, ""), (404, "")]
-    for points, denial in enumerate([denials[0], *denials], 1):
-        school.failures = {RESULTS: denial}
-        teacher.ask("PUT", f"{assignment_api(served, 'ada')}/correction", {"points": points})
-        wait_for_score(school, points)
+    correction = f"{assignment_api(served, 'ada')}/correction"
+    teacher.ask("PUT", correction, {"points": 40})
+    wait_for_score(school, 40)
+    wait_until_sent(served)
+    school.failures = {"/lineitems/week-3/scores": (422, "User not found in course or is not a student")}
+    teacher.ask("PUT", correction, {"points": 50})
+    wait_until(lambda: refusals(served, teacher) == ["not_a_student"])
+    school.failures = {}
+    school.edit_grade("week-3", "ada", 90)
+    teacher.ask("POST", f"{assignment_api(served)}/platform/resend", {"refusal": "not_a_student"})
+    wait_until(lambda: refusals(served, teacher) == ["edited_grade"])
+    assert school.grade("week-3", "ada") == 90

@@ -72,6 +72,9 @@ class PlatformProblems(Texts):
     bad_url = Text("an invalid or insecure URL")
     no_response = Text("{host} didn't answer: {reason}")
     bad_status = Text("{host} answered {status}")
+    canvas_not_ready = Text(
+        "Canvas answered {status}. The assignment may be unpublished, or this server's clock may be behind Canvas's"
+    )
     too_large = Text("{host} answered with more than {limit} bytes")
     not_json = Text("{host} didn't answer with JSON")
     no_key_set = Text("the platform's key URL doesn't return a key set")

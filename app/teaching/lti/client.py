@@ -30,6 +30,7 @@ _MISSING_SCOPE: Final = re.compile(rb"(invalid|insufficient)_scope|insufficient 
 """Matches the errors of OAuth (RFC 6749 and 6750) and of Canvas for a permission that the tool does not have."""
 _TOOL_DISABLED: Final = re.compile(rb"(invalid|inactive) developer key|not linked to a tool", re.IGNORECASE)
 """Matches Canvas's errors for a key that is switched off, and for a tool that was removed from the course."""
+_NOT_A_STUDENT: Final = re.compile(rb"not found in course or is not a student", re.IGNORECASE)
 _COURSE_CONCLUDED: Final = re.compile(rb"course has concluded", re.IGNORECASE)
 """Matches Canvas's error for a concluded course. Unless a feature flag is on, it responds as for a missing column."""
 
@@ -136,6 +137,8 @@ def _refusal_code(status: int, content: bytes) -> str:
         return "tool_disabled"
     if _COURSE_CONCLUDED.search(content):
         return "course_concluded"
+    if _NOT_A_STUDENT.search(content):
+        return "not_a_student"
     return {401: "forbidden", 403: "forbidden", 404: "no_column", 410: "no_column"}.get(status, "rejected")
 
 

@@ -93,6 +93,7 @@ class Connection(EventSourced):
         """The title of the context at the last launch."""
         self.base_url = ""
         self.is_canvas = False
+        self.is_moodle = False
         self.roster_url = ""
         self.roster_fetched_at = 0
         self.is_upgraded = False

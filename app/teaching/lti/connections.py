@@ -84,7 +84,8 @@ class Connections:
         await connection.update(
             title=title,
             base_url=launch.base_url,
-            is_canvas=launch.is_canvas,
+            is_canvas=launch.product == "canvas",
+            is_moodle=launch.product == "moodle",
             roster_url=launch.roster_url or connection.roster_url,
         )
         return course, connection

@@ -54,7 +54,7 @@ def parse_request(launch: Launch) -> DeepLinkRequest:
         return_url=return_url,
         data=settings.get("data"),
         accepts_column=settings.get("accept_lineitem", True) is not False,
-        is_canvas=launch.is_canvas,
+        is_canvas=launch.product == "canvas",
     )
 
 

@@ -24,7 +24,7 @@ from app.teaching.lti.client import UNAUTHORIZED, PlatformError
 from app.teaching.lti.connection import Connection, Delivery, PlatformLink
 from app.teaching.lti.connections import Connections
 from app.teaching.lti.reports import report_path
-from app.teaching.lti.scores import Score, ScoreSender
+from app.teaching.lti.scores import OVERWRITING, Score, ScoreSender
 from app.teaching.lti.tool import Tool
 
 POLL_S: Final = 0.25
@@ -46,11 +46,11 @@ class GradeKey(NamedTuple):
 
 @dataclass(slots=True)
 class _Job:
-    """A grade to check at `run_at`. It `is_forced` if staff asked to send it again."""
+    """A grade to check at `run_at`. `overruled` is the refusal after which staff asked to send it again."""
 
     run_at: float
     failures: int = 0
-    is_forced: bool = False
+    overruled: str = ""
 
 
 class GradeSync:
@@ -82,9 +82,7 @@ class GradeSync:
         """Send a link's unsent grades, including those that were refused with one of these codes."""
         for student in self._courses.find(connection.id).students:
             refusal = link.deliveries[student].refusal if student in link.deliveries else ""
-            self._schedule(
-                GradeKey(connection.id, link.assignment, student), force=bool(refusal) and refusal in refusals
-            )
+            self._schedule(GradeKey(connection.id, link.assignment, student), refusal if refusal in refusals else "")
 
     async def add_column(self, connection: Connection, link: PlatformLink) -> None:
         """Create a gradebook column for a link, and send its grades there. Raises PlatformError and RequestError."""
@@ -123,9 +121,9 @@ class GradeSync:
         if course.platform:
             self._schedule(GradeKey(course.id, assignment.id, student))
 
-    def _schedule(self, key: GradeKey, *, force: bool = False) -> None:
+    def _schedule(self, key: GradeKey, overruled: str = "") -> None:
         waiting = self._jobs.get(key)
-        self._jobs[key] = _Job(monotonic(), is_forced=force or (waiting is not None and waiting.is_forced))
+        self._jobs[key] = _Job(monotonic(), overruled=overruled or (waiting.overruled if waiting is not None else ""))
 
     def _check_new_connections(self) -> None:
         for connection in self._connections.all:
@@ -167,7 +165,7 @@ class GradeSync:
             self._jobs[key] = replace(job, run_at=monotonic() + PENDING_S)
             return None
         if previous is not None and score.is_same(previous):
-            is_refused = bool(previous.refusal) and not job.is_forced
+            is_refused = bool(previous.refusal) and not job.overruled
             if is_refused or (previous.is_sent and previous.comment in ("", score.comment_digest)):
                 return None
         return connection, link, score
@@ -205,14 +203,14 @@ class GradeSync:
             platform = self._tool.platforms.find(connection.platform)
             if platform is None:
                 raise PlatformError("the platform is not registered")
-            sender = ScoreSender(self._tool.services, platform, link, is_canvas=connection.is_canvas)
-            if self._restored_at and not job.is_forced and self._changed_at(key) < self._restored_at:
+            sender = ScoreSender(self._tool.services, platform, connection, link, job.overruled)
+            if self._restored_at and not job.overruled and self._changed_at(key) < self._restored_at:
                 raise PlatformError("the work was restored from a backup", refusal="restored")
-            if previous is None or previous.accepted is None or previous.accepted_at < self._restored_at:
-                if not score.is_corrected:
+            if job.overruled not in OVERWRITING:
+                if previous is not None and previous.accepted is not None and previous.accepted_at >= self._restored_at:
+                    await sender.check_not_edited(score, previous)
+                elif not score.is_corrected:
                     await sender.check_not_higher(score)
-            elif not job.is_forced:
-                await sender.check_not_edited(score, previous)
             await sender.send(score, previous)
         except PlatformError as error:
             self._log.warning("score not sent: %s", error)

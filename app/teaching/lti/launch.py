@@ -48,9 +48,9 @@ class Launch:
         return self.role is not None
 
     @property
-    def is_canvas(self) -> bool:
-        """Whether the platform is Canvas."""
-        return read_text(read_object(self.claims, f"{CORE}tool_platform"), "product_family_code").lower() == "canvas"
+    def product(self) -> str:
+        """The platform's product in lower case, such as `canvas` or `moodle`."""
+        return read_text(read_object(self.claims, f"{CORE}tool_platform"), "product_family_code").lower()
 
     @property
     def roster_url(self) -> str:

@@ -23,6 +23,7 @@ class ConnectionFields(TypedDict, total=False):
     title: str
     base_url: str
     is_canvas: bool
+    is_moodle: bool
     roster_url: str
     roster_fetched_at: int
     is_upgraded: bool

@@ -7,13 +7,18 @@ from hashlib import sha256
 from time import time
 from typing import Any, Final
 
+from app.common.texts import PlatformProblems
 from app.teaching.lti.client import UNAUTHORIZED, PlatformError
-from app.teaching.lti.connection import Delivery, PlatformLink
+from app.teaching.lti.connection import Connection, Delivery, PlatformLink
 from app.teaching.lti.platforms import Platform
 from app.teaching.lti.services import PlatformServices, format_time
 
 CANVAS_SUBMISSION: Final = "https://canvas.instructure.com/lti/submission"
 OUT_OF_ATTEMPTS: Final = 422
+CANVAS_TEMPORARY: Final = (400, 422)
+"""Canvas's statuses for a timestamp that is older than its result, and for an assignment that isn't published yet."""
+OVERWRITING: Final = frozenset({"edited_grade", "unreadable_grade"})
+"""The refusals after which sending a score again may replace a teacher's grade. The course's page says so."""
 ROUNDING: Final = 0.001
 """The fraction of the maximum by which a platform's grade may differ from the score that it was made from."""
 
@@ -47,11 +52,16 @@ class Score:
 class ScoreSender:
     """The sender of scores to one link's column. The methods raise PlatformError."""
 
-    def __init__(self, services: PlatformServices, platform: Platform, link: PlatformLink, *, is_canvas: bool) -> None:
+    def __init__(
+        self, services: PlatformServices, platform: Platform, connection: Connection, link: PlatformLink, overruled: str
+    ) -> None:
+        """`overruled` is the refusal after which staff asked to send the score again, or ""."""
         self._services = services
         self._platform = platform
         self._link = link
-        self._is_canvas = is_canvas
+        self._overruled = overruled
+        self._is_canvas = connection.is_canvas
+        self._protects_edits = connection.is_moodle and not link.has_added_column
 
     async def check_not_higher(self, score: Score) -> None:
         """Refuse to replace a higher grade, which must come from work that this server does not have."""
@@ -67,9 +77,9 @@ class ScoreSender:
         Canvas's flag `prioritize_non_tool_grade` cannot do this, because it also protects the tool's earlier score.
         An excuse shows only as a grade that has vanished, and any score would remove it.
         """
-        if not self._is_canvas and not self._link.has_added_column:
+        if self._protects_edits:
             return
-        grade = await self._fetch_grade(score, if_unreadable=score.fraction)
+        grade = await self._fetch_grade(score)
         # An attempt that seemed to fail may have arrived.
         ours = [previous.accepted or 0, previous.given / previous.possible, score.fraction]
         if not self._is_canvas:
@@ -106,20 +116,30 @@ class ScoreSender:
             await self._post({**message, CANVAS_SUBMISSION: {"new_submission": False}})
 
     async def _post(self, message: dict[str, Any]) -> None:
-        await self._services.send_score(self._platform, self._link.column_url, message)
+        try:
+            await self._services.send_score(self._platform, self._link.column_url, message)
+        except PlatformError as error:
+            if self._is_temporary(error):
+                raise PlatformError(PlatformProblems.canvas_not_ready(error.status), error.status) from None
+            raise
 
-    async def _fetch_grade(self, score: Score, if_unreadable: float | None = None) -> float | None:
-        """Return the platform's grade, or `if_unreadable` if the platform never lets the tool read it."""
+    def _is_temporary(self, error: PlatformError) -> bool:
+        return self._is_canvas and error.refusal == "rejected" and error.status in CANVAS_TEMPORARY
+
+    async def _fetch_grade(self, score: Score) -> float | None:
+        """Return the platform's grade. If the platform never lets the tool read it, the score waits for staff."""
+        unreadable = PlatformError(f"the grade in {self._platform.name} can't be read", refusal="unreadable_grade")
         if not self._link.may_read_results:
-            return if_unreadable
+            raise unreadable
         try:
             return await self._services.fetch_grade(self._platform, self._link.column_url, score.subject)
         except PlatformError as error:
-            if error.refusal == "tool_disabled":
+            # If staff have confirmed that the column exists, only its results are missing.
+            is_missing = error.refusal == "no_column" and self._overruled != "no_column"
+            if is_missing or error.refusal in ("tool_disabled", "course_concluded", "unknown_site"):
                 raise
-            # A platform may offer the service and still deny it. That must not hold back every score.
-            if error.lacks_scope or (error.refusal and error.status != UNAUTHORIZED):
-                return if_unreadable
+            if error.lacks_scope or (error.refusal and error.status != UNAUTHORIZED and not self._is_temporary(error)):
+                raise unreadable from None
             # After a rate limit, an expired token or an outage, the score waits until the grade can be read.
             error.refusal = ""
             raise

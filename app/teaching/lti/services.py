@@ -73,11 +73,16 @@ class PlatformServices:
         """Return a user's grade in a column as a fraction of its maximum, or None if they have none."""
         url = _subresource(column, "results", user_id=subject)
         results = (await self._request(platform, RESULTS, url, {"Accept": RESULTS_TYPE})).document
-        for result in results if isinstance(results, list) else ():
+        unreadable = PlatformError(PlatformProblems.incomplete_response(), refusal="rejected")
+        if not isinstance(results, list):
+            raise unreadable
+        for result in results:
             if isinstance(result, dict) and str(result.get("userId")) == subject:
                 given, possible = result.get("resultScore"), result.get("resultMaximum") or 1
                 if isinstance(given, int | float) and isinstance(possible, int | float):
                     return given / possible
+                if given not in (None, ""):
+                    raise unreadable
         return None
 
     async def fetch_members(self, platform: Platform, url: str) -> list[dict[str, Any]]:

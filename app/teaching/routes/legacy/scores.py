@@ -6,6 +6,7 @@ from fastapi import APIRouter, Request
 from starlette.responses import JSONResponse
 
 from app.teaching.context import Context
+from app.teaching.lti.scores import OVERWRITING
 from app.teaching.routes.homework.instructor import results_response
 from app.teaching.routes.homework.requests import HomeworkAuth
 from app.teaching.routes.requests import EmptyRequest
@@ -22,7 +23,7 @@ def scores_router(context: Context) -> APIRouter:
         homework = auth.managed(request, identity)
         if (linked := context.connections.find_link(homework.state.course, identity)) is not None:
             # A grade that a teacher entered in the platform is replaced only from the course page, which says so.
-            refusals = {delivery.refusal for delivery in linked[1].deliveries.values()} - {"edited_grade"}
+            refusals = {delivery.refusal for delivery in linked[1].deliveries.values()} - OVERWRITING
             context.grade_sync.check(*linked, refusals)
         return results_response(context, homework)
 

@@ -52,6 +52,10 @@ const REFUSAL_ADVICE = {
   restored: t("This work was restored from a backup, so the gradebook may have a newer grade."),
   no_points: t("The work has no points, so the gradebook keeps its current grade."),
   edited_grade: t("The grade was changed manually or excused in the platform. Sending the score again overwrites it."),
+  unreadable_grade: t(
+    "The platform doesn't let the lab read grades, so a teacher may have changed this one. Check it there, because sending the score overwrites it. To avoid this, ask the platform's administrator to let the lab read results.",
+  ),
+  not_a_student: t("Canvas doesn't list this user as a student in the course."),
 };
 
 const POLL_MS = 5_000;

@@ -9,6 +9,7 @@ from app.common.wire.course import overview as wire_overview
 from app.common.wire.course import people as wire_people
 from app.common.wire.course.assignments import Announcement, AssignmentDocument, AssignmentSummary
 from app.common.wire.course.changes import Change, History
+from app.common.wire.course.grades import Reason
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.effects import name_effects
@@ -149,7 +150,11 @@ class Documents:
         marks = self._gradebook.store.explained(assignment.id, student.id)
         if marks is None or (grade["withheld"] and not for_staff):
             return {**grade, "reasons": [], "notes": []}
-        return {**grade, "reasons": list(marks.reasons), "notes": list(marks.notes)}
+        reasons: list[Reason] = [
+            {**each, "points": round(each["points"], 2), "possible": round(each["possible"], 2)}
+            for each in marks.reasons
+        ]
+        return {**grade, "reasons": reasons, "notes": list(marks.notes)}
 
     def history(self, student: str, assignment: str, offset: int, limit: int) -> History:
         """Return a page of the record of changes, optionally for one student or assignment."""

@@ -66,15 +66,17 @@ def share_correction(corrected: float, whole: Marks, part: Marks) -> float:
 
 def _explain(marks: Marks | None, *, is_corrected: bool) -> str:
     """Return the points of each scenario, stage or exercise. Files are in English, like reports."""
+    corrected = ["The staff have corrected this score."] if is_corrected else []
     if marks is None:
-        return ""
+        return " ".join(corrected)
     points, possible = defaultdict[str, float](float), defaultdict[str, float](float)
     for reason in marks.reasons:
         points[reason["group"] or reason["title"]] += reason["points"]
         possible[reason["group"] or reason["title"]] += reason["possible"]
-    sentences = [f"{title}: {number(points[title])} of {number(possible[title])}." for title in points]
+    # Up to 0.11.0, each reason was rounded before it was stored, so their sum may be slightly off.
+    total = sum(possible.values())
+    scale = marks.possible / total if total and abs(total - marks.possible) <= 0.01 * len(marks.reasons) else 1
+    sentences = [f"{title}: {number(points[title] * scale)} of {number(possible[title] * scale)}." for title in points]
     if marks.days_late:
         sentences.append(f"Days late: {marks.days_late}.")
-    if is_corrected:
-        sentences.append("The staff have corrected this score.")
-    return " ".join([*sentences, *marks.notes])
+    return " ".join([*sentences, *corrected, *marks.notes])

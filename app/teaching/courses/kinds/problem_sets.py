@@ -91,8 +91,8 @@ class ProblemSetKind(Kind):
                     {
                         "group": "",
                         "title": each.title,
-                        "points": round(each.earned, 2),
-                        "possible": round(each.worth, 2),
+                        "points": each.earned,
+                        "possible": each.worth,
                         "says": each.says,
                     }
                     for each in results

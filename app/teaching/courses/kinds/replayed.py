@@ -35,7 +35,7 @@ def combine_marks(sheets: Sequence[SheetMarks], total: float | None = None, less
         max((sheet["submitted_at"] for sheet in sheets), default=0) or None,
         max((sheet["days_late"] for sheet in sheets), default=0),
         reasons=[
-            {**each, "points": round(each["points"] * scale, 2), "possible": round(each["possible"] * scale, 2)}
+            {**each, "points": each["points"] * scale, "possible": each["possible"] * scale}
             for sheet in sheets
             for each in sheet["reasons"]
         ],

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import TypedDict
 
 from app.common.wire.course.grades import Reason
-from app.teaching.grading.formats.telling import answer_says, goal_says, number, result_says
+from app.teaching.grading.formats.telling import answer_says, goal_says, result_says
 from app.teaching.grading.sheet import Sheet
 
 
@@ -51,8 +51,8 @@ def sheet_marks(sheet: Sheet) -> SheetMarks:
             {
                 "group": group,
                 "title": title,
-                "points": number(points * sheet.scale),
-                "possible": number(possible * sheet.scale),
+                "points": points * sheet.scale,
+                "possible": possible * sheet.scale,
                 "says": says,
             }
             for group, title, points, possible, says in _items(sheet)

@@ -17,6 +17,15 @@ def whole_number(lowest: int, highest: int) -> Callable[[str], int]:
     return parse
 
 
+def points_above_zero(text: str) -> float:
+    """Parse a maximum number of points. Whether 1.000 is one or a thousand is unclear, so it is refused."""
+    from app.teaching.spreadsheets import read_number
+
+    if (points := read_number(text)) is None or not 0 < points <= 10_000:
+        raise argparse.ArgumentTypeError(f"{text!r} is not a number of points, such as 20 or 12.5")
+    return float(points)
+
+
 def seconds_above_zero(text: str) -> float:
     """Parse a positive time limit in seconds."""
     try:

@@ -75,14 +75,12 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 def execute(chosen: argparse.Namespace) -> int:
     """Run the command and return its exit code."""
     from app.learning.judging.rubric import RubricError
-    from app.teaching.grading.formats.canvas import GradebookError
-    from app.teaching.grading.formats.exports import ExportError
     from app.teaching.grading.naming import RosterError
     from app.teaching.grading.sources import SourceError
 
     try:
         return _grade(chosen)
-    except (FileError, SourceError, GradebookError, RosterError, ExportError) as trouble:
+    except (FileError, SourceError, RosterError) as trouble:
         print_error(f"orbital-raft: {trouble}")
     except RubricError as error:
         print_error(f"orbital-raft: {chosen.rubric or 'the rubric of the lesson'}: {error}")

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import argparse
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
+from app.cli.argument_types import points_above_zero
 from app.cli.files import FileError, check_writable, print_error, write_text
 from app.cli.table_files import table_in
 
@@ -20,6 +22,14 @@ if TYPE_CHECKING:
 FORMATS: Final = ("table", "json", "gradescope", "canvas-csv", "moodle-csv", "csv", "totals-csv", "xapi", "html")
 PER_STUDENT_FORMATS: Final = {"gradescope": ".json", "html": ".html"}
 """Formats with a file for each student."""
+PLATFORM_FORMATS: Final = ("canvas-csv", "moodle-csv")
+OPTIONS: Final = {
+    "gradebook": "--gradebook FILE",
+    "identifiers": "--gradebook FILE or --roster FILE",
+    "column": "--assignment NAME",
+    "maximum": "--maximum POINTS",
+}
+"""The options that supply what an export needs."""
 
 
 def add_output_options(parser: argparse.ArgumentParser) -> None:
@@ -29,9 +39,18 @@ def add_output_options(parser: argparse.ArgumentParser) -> None:
         "--out", metavar="PATH", help="the output file (stdout), or a folder if each student gets a file"
     )
     parser.add_argument(
-        "--gradebook", metavar="FILE", type=Path, help="with canvas-csv: an exported gradebook to fill in"
+        "--gradebook", metavar="FILE", type=Path, help="the gradebook that you exported from Canvas or Moodle"
     )
     parser.add_argument("--assignment", metavar="NAME", help="what the platform calls it (the title of the lesson)")
+    parser.add_argument(
+        "--maximum",
+        metavar="POINTS",
+        type=points_above_zero,
+        help="its points on the platform (those in Canvas's gradebook)",
+    )
+    parser.add_argument(
+        "--overwrite", action="store_true", help="let the file lower grades on the platform, even without --gradebook"
+    )
     parser.add_argument(
         "--replays", action="store_true", help="with html: a page that replays each trace beside it, and links to it"
     )
@@ -39,8 +58,14 @@ def add_output_options(parser: argparse.ArgumentParser) -> None:
 
 def check_output_options(chosen: argparse.Namespace) -> None:
     """Raise FileError if the options contradict each other, or the output can't be written."""
-    if chosen.gradebook is not None and chosen.form != "canvas-csv":
-        raise FileError("--gradebook is filled in with --format canvas-csv")
+    for option in ("gradebook", "maximum", "overwrite"):
+        if getattr(chosen, option) and chosen.form not in PLATFORM_FORMATS:
+            raise FileError(f"--{option} needs --format canvas-csv or moodle-csv")
+    if chosen.form in PLATFORM_FORMATS and chosen.gradebook is None and not chosen.overwrite:
+        raise FileError(
+            "the file could overwrite grades that the platform already has. To keep those, export its gradebook and "
+            "add --gradebook FILE. To write the file anyway, add --overwrite"
+        )
     if chosen.replays and (chosen.form != "html" or chosen.out is None):
         raise FileError("--replays go beside the pages of --format html, into the folder of --out")
     if chosen.form not in PER_STUDENT_FORMATS:
@@ -48,27 +73,41 @@ def check_output_options(chosen: argparse.Namespace) -> None:
 
 
 def gradebook_people(chosen: argparse.Namespace) -> list[Person]:
-    """Return the students in the file of --gradebook. Raises FileError and GradebookError."""
-    from app.teaching.grading.formats.canvas import people_in
+    """Return the students in the file of --gradebook. Raises FileError."""
+    from app.teaching.grading.formats.exports import people_in
 
-    return people_in(table_in(chosen.gradebook)) if chosen.gradebook is not None else []
+    with _naming_options():
+        return people_in(chosen.form, table_in(chosen.gradebook)) if chosen.gradebook is not None else []
 
 
 def write_grades(chosen: argparse.Namespace, grades: ClassGrades, sources: Mapping[str, Source]) -> None:
-    """Write the grades. `sources` has the traces by digest. Raises FileError, ExportError and GradebookError."""
+    """Write the grades. `sources` has the traces by digest. Raises FileError."""
     if chosen.form in PER_STUDENT_FORMATS:
         _write_each(chosen, grades.book, grades.naming, sources if chosen.replays else {})
     else:
         _write(chosen.out, _whole(chosen, grades.book, grades.naming))
 
 
+@contextmanager
+def _naming_options() -> Iterator[None]:
+    """Turn an ExportError into a FileError that names the option to add."""
+    from app.teaching.grading.formats.export_texts import ExportError
+
+    try:
+        yield
+    except ExportError as error:
+        raise FileError(f"{error} ({OPTIONS[error.needs]})" if error.needs else str(error)) from None
+
+
 def _whole(chosen: argparse.Namespace, book: Book, naming: Naming) -> str:
     """Return the grades in a single-file format, and print any warnings."""
-    from app.teaching.grading.formats.exports import export
+    from app.teaching.grading.formats.exports import Destination, export
     from app.teaching.grading.formats.telling import revision_notes
 
     gradebook = table_in(chosen.gradebook) if chosen.gradebook is not None else None
-    exported = export(chosen.form, book, naming, chosen.assignment, gradebook)
+    destination = Destination(gradebook, chosen.assignment, chosen.maximum, keep_higher=not chosen.overwrite)
+    with _naming_options():
+        exported = export(chosen.form, book, naming, destination)
     among_warnings = revision_notes(book)
     for note in exported.notes:
         if note not in among_warnings:

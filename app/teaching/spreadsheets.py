@@ -6,8 +6,9 @@ import csv
 import io
 import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from decimal import Decimal
 from typing import Final
 
 from raft_core.phrase import Text, Texts
@@ -20,6 +21,12 @@ _NOT_WESTERN: Final = re.compile(
     r"|[À-ÿ]{4}|(?<![A-Za-zÀ-ÿ])[À-ÿ]{2,}(?![A-Za-zÀ-ÿ])|[a-z][À-ÞŠŽŒ]|[a-z][–—][a-z]"
 )
 """Matches what other encodings look like when they are read as Windows-1252."""
+_NUMBER: Final = re.compile(
+    r"(?P<whole>[+-]?(?:[0-9]*|[1-9][0-9]{0,2}(?P<group>[.,'’\s])[0-9]{3}(?:(?P=group)[0-9]{3})*))"
+    r"(?:(?!(?P=group))(?P<mark>[.,])(?P<fraction>[0-9]+))?(?<=[0-9])"
+)
+_AMBIGUOUS: Final = re.compile(r"[+-]?[1-9][0-9]{0,2}([.,])[0-9]{3}")
+"""Matches a number such as 1,000, whose separator may be a decimal mark."""
 
 
 class TableProblems(Texts):
@@ -65,6 +72,22 @@ def read_table(text: str, max_rows: int | None = None) -> Table:
             if max_rows is not None and len(rows) > max_rows:
                 raise TooManyRowsError
     return Table(tuple(rows), tuple(lines), delimiter)
+
+
+def read_number(cell: str, mark: str = "") -> Decimal | None:
+    """Return a number such as 20, 20,5 or 1,000.00, or None. 1.234 is read only if the decimal `mark` is a dot."""
+    found, ambiguous = _NUMBER.fullmatch(cell.strip()), _AMBIGUOUS.fullmatch(cell.strip())
+    if found is None or (ambiguous and ambiguous[1] != mark):
+        return None
+    whole = found["whole"].replace(found["group"] or " ", "")
+    return Decimal(f"{whole}.{found['fraction']}" if found["fraction"] else whole)
+
+
+def decimal_mark(cells: Iterable[str]) -> str:
+    """Return the decimal mark of the unambiguous numbers among some cells, or "" if they have none or both."""
+    numbers = (_NUMBER.fullmatch(cell) for cell in map(str.strip, cells) if not _AMBIGUOUS.fullmatch(cell))
+    marks = {found["mark"] for found in numbers if found and found["mark"]}
+    return marks.pop() if len(marks) == 1 else ""
 
 
 def is_markup(text: str) -> bool:

@@ -85,6 +85,8 @@ class StaffPage(CoursePage):
         self.page.get_by_label("Format").select_option(label=form)
         if gradebook is not None:
             self.page.get_by_label("Gradebook exported from Canvas").set_input_files(gradebook)
+        elif form in ("Canvas", "Moodle"):
+            self.page.get_by_label("Export without the gradebook").check()
         self.press("Download")
         with self.page.expect_download() as started:
             self.press("Download anyway")

@@ -15,7 +15,7 @@ GRADESCOPE = (
     "Wei,Wang,,w2@example.edu,30.0,40.0,Graded,2020-01-02 12:00:00 +0000\n"
     "Ada,Lovelace,S1,,40.0,40.0,Graded,2019-12-31 12:00:00 -0700\n"
     "Ben,Stone,S2,,,40.0,Missing,\n"
-    "Eve,Unknown,S9,,1.0,40.0,Graded,\n"
+    "Eve,Unknown,S9,,1.0,40.0,Graded,2019-12-30 12:00:00 +0000\n"
 )
 JANUARY_2_2020 = 1_577_923_200
 
@@ -110,16 +110,19 @@ def test_exports_have_a_column_for_each_assignment(term):
         ["'@Eve", "S9", "", "", "0", "", "0"],
         ["Ada Lovelace", "S1", "", "ada@example.edu", "150", "9", "159"],
     ]
-    rows, notes = term.export("moodle-csv", missing="blank")
-    assert [row[4:] for row in rows[1:3]] == [["", "", ""], ["75", "9", "'+1\n=2"]]
-    assert ("from 200 points to 100" in notes[0], "is empty for @Eve" in notes[1], len(notes)) == (True, True, 2)
+    body = {"form": "moodle-csv", "missing": "blank", "keep_higher": False}
+    assert term.owner.ask("POST", f"{term.path}/export", body, 422)["needs"] == "column"
+    rows, notes = term.export(**body, columns={second["id"]: "=Lab 2"})
+    assert rows[0][3:] == ["'=Lab", "'=Lab 2", "'=Lab (feedback)"]
+    assert rows[1:] == [["Ada Lovelace", "S1", "ada@example.edu", "75", "9", "'+1\n=2"]]
+    assert notes == ["=Lab: the scores are scaled from 200 points to 100"]
     canvas = "student,id,sis user id,Quiz (3),Lab 2 (7)\n points possible,,,5,10\n=A,71,S1,5,\nStone,72,S2,4,-2\n"
     rows, _ = term.export("canvas-csv", gradebook=canvas, columns={first["id"]: "Lab 1", second["id"]: "Lab 2"})
     assert rows == [
-        ["Student", "ID", "SIS User ID", "Lab 1", "Lab 2 (7)"],
-        [" points possible", "", "", "200", "10"],
-        ["'=A", "71", "S1", "150", "9"],
-        ["Stone", "72", "S2", "0", "-2"],
+        ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", "Lab 1", "Lab 2 (7)"],
+        ["    Points Possible", "", "", "", "", "200", "10"],
+        ["'=A", "71", "S1", "", "", "150", "9"],
+        ["Stone", "72", "S2", "", "", "0", "-2"],
     ]
 
 
@@ -128,9 +131,11 @@ def test_stand_alone_exports_name_their_column_and_can_include_missing_students(
     homework = set_homework(term.admin, title="HW2", students=ROSTER)
     begin(term.served, homework, "Ben Stone")
     assert grades(term.admin, homework)["missing"] == ["Ada Lovelace", "Wei Wang (S3)", "Wei Wang (S4)"]
-    file = grades(term.admin, homework, "canvas-csv")
+    file = grades(term.admin, homework, "canvas-csv", keep_higher=False)
     assert (read_file(file)[0][-1], len(read_file(file)), "3 students" in file["notes"][0]) == ("HW2", 3, True)
-    header, _, *rows = read_file(grades(term.admin, homework, "canvas-csv", column="Lab", missing="zero"))
+    header, _, *rows = read_file(
+        grades(term.admin, homework, "canvas-csv", column="Lab", missing="zero", keep_higher=False)
+    )
     assert (header[-1], {row[2]: row[-1] for row in rows}) == ("Lab", dict.fromkeys(("S1", "S2", "S3", "S4"), "0"))
 
 

@@ -63,7 +63,7 @@ def test_corrections_and_excuses_reach_the_student_and_the_exports(homework):
     adjust(term, "Ada Lovelace", "correction", points=7, comment="")
     adjust(term, "Ben Stone", "excuse", reason="Ill")
     assert ada.ask("GET", f"/api/homework/{homework['homework']}/score")["points"]["points"] == 7
-    assert {row[2]: row[-1] for row in term.export("canvas-csv")[0] if row[2] in ("S1", "S2")} == {
+    assert {row[2]: row[-1] for row in term.export("canvas-csv", keep_higher=False)[0] if row[2] in ("S1", "S2")} == {
         "S1": "7",
         "S2": "EX",
     }
@@ -262,17 +262,17 @@ def test_each_lesson_of_a_lecture_is_exported_with_corrections_excuses_and_feedb
     adjust(term, "Wei Wang (S3)", "excuse", reason="Ill")
     (lecture,) = owner.ask("GET", term.path)["assignments"]
     (first, notes), (second, _) = (
-        term.export("moodle-csv", lessons={lecture["id"]: lesson}, feedback=True, missing="all")
+        term.export("moodle-csv", lessons={lecture["id"]: lesson}, feedback=True, missing="all", keep_higher=False)
         for lesson in lecture["lessons"]
     )
-    assert second[0][4:] == [f"Tuesday group: {lecture['lessons']['capstone']}", "Feedback comments"]
-    assert (first[1][4], second[1][4]) == ("2", "0")
-    assert first[1][5].endswith(": 2 of 15.")
-    assert float(first[2][4]) + float(second[2][4]) == pytest.approx(10)
-    assert first[2][5].startswith("Well argued. ")
-    assert [row[4:] for row in first[3:]] == [["", "Excused"], ["0", "Nothing was submitted."]]
+    assert second[0][-2:] == [f"Tuesday group: {lecture['lessons']['capstone']}", "Feedback comments"]
+    assert (first[1][-2], second[1][-2]) == ("2", "0")
+    assert first[1][-1].endswith(": 2 of 15.")
+    assert float(first[2][-2]) + float(second[2][-2]) == pytest.approx(10)
+    assert first[2][-1].startswith("Well argued. ")
+    assert [row[1:] for row in first[3:]] == [["S4", "w2@example.edu", "0", "Nothing was submitted."]]
     assert any("correction for Ben Stone" in note for note in notes)
-    assert first[1][5] in term.export("moodle-csv", feedback=True)[0][1][5]
+    assert first[1][-1] in term.export("moodle-csv", feedback=True, keep_higher=False)[0][1][-1]
     body = {"form": "csv", "lessons": {lecture["id"]: "other"}}
     assert owner.refused("POST", f"{term.path}/export", body) == (422, "unknown_lesson")
 

@@ -71,24 +71,31 @@ def test_every_export_shows_an_excuse_instead_of_a_zero(term):
         ["0", "0", "10"],
         ["EX", "0", "0"],
     ]
-    assert [row[-1] for row in term.export("canvas-csv")[0][2:4]] == ["0", "EX"]
-    assert term.export("canvas-csv", gradebook=CANVAS)[0][3][-1] == "EX"
-    rows, (note,) = term.export("moodle-csv")
-    assert [row[4:] for row in rows[1:3]] == [["0", ""], ["", "Excused"]]
-    assert "Ben Stone is empty, because Moodle can't import “excused”" in note
+    assert [row[-1] for row in term.export("canvas-csv", keep_higher=False)[0][2:4]] == ["0", "EX"]
+    assert term.export("canvas-csv", gradebook=CANVAS, keep_higher=False)[0][2][-2:] == ["", "EX"]
+    assert any(
+        note.endswith("lowered them: Ben Stone (9.00 → EX); Wei Wang (1.00 → 0)")
+        for note in term.export("canvas-csv", gradebook=CANVAS)[1]
+    )
+    rows, (note,) = term.export("moodle-csv", keep_higher=False)
+    assert {row[1]: row[-1] for row in rows[1:]} == {"S1": "0", "S3": "0", "S4": "0"}
+    assert "no grade for Ben Stone, because Moodle can't import “excused”" in note
 
 
 def test_canvas_export_keeps_excuses_and_lists_the_grades_that_it_would_lower(term):
     project = term.assign("project", due=in_days(-1), weights={"total": 10})
     correct(term, project, term.join("Ben Stone"), 0.18)
     correct(term, project, term.join("Wei Wang (S3)"), 5)
-    excused = "Project: these students are excused in Canvas, and stay excused: Ada Lovelace"
+    excused = "Project (9001): these students are excused in Canvas, and stay excused: Ada Lovelace"
 
+    rows, notes = term.export("canvas-csv", gradebook=CANVAS, keep_higher=False)
+    assert {row[2]: row[-1] for row in rows[2:]} == {"S2": "0.18", "S3": "5", "S4": "0"}
+    assert notes == [
+        excused,
+        "Project (9001): importing the file lowers these grades in Canvas: Ben Stone (9.00 → 0.18)",
+    ]
     rows, notes = term.export("canvas-csv", gradebook=CANVAS)
-    assert [row[-1] for row in rows[2:]] == ["EX", "0.18", "5", "0"]
-    assert notes == [excused, "Project: importing the file lowers these grades in Canvas: Ben Stone (9.00 → 0.18)"]
-    rows, notes = term.export("canvas-csv", gradebook=CANVAS, keep_higher=True)
-    assert [row[-1] for row in rows[2:]] == ["EX", "9.00", "5", "0"]
+    assert {row[2]: row[-1] for row in rows[2:]} == {"S3": "5", "S4": "0"}
     assert "are kept, because the file would have lowered them: Ben Stone" in notes[1]
 
 

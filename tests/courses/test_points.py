@@ -35,12 +35,13 @@ def test_exported_scores_are_scaled_to_the_column_that_receives_them(term):
         rows, notes = term.export("canvas-csv", gradebook=CANVAS.format(maximum))
         return [row[-1] for row in rows[2:]], [note for note in notes if note.startswith("Project")]
 
-    scaled = "Project: the scores are scaled from 100 points to the 20 in Canvas's column"
-    assert export("20.00") == export("20,00") == (["17.56", "3"], [scaled])
-    assert export("1,000.00")[0] == export("1.000,00")[0] == ["877.8", "3"]
-    assert export("100.00") == (["87.78", "3"], [])
-    assert "not scaled" in export("0.00")[1][0]
-    rows, notes = term.export("moodle-csv", maximums={project["id"]: 10})
+    scaled = "Project (9001): the scores are scaled from 100 points to 20"
+    assert export("20.00") == export("20,00") == (["17.56"], [scaled])
+    assert export("1,000.00")[0] == export("1.000,00")[0] == ["877.8"]
+    assert export("100.00") == (["87.78"], [])
+    body = {"form": "canvas-csv", "gradebook": CANVAS.format("0.00")}
+    assert term.owner.ask("POST", f"{term.path}/export", body, 422)["needs"] == "maximum"
+    rows, notes = term.export("moodle-csv", maximums={project["id"]: 10}, keep_higher=False)
     assert (rows[1][-1], notes) == ("8.78", ["Project: the scores are scaled from 100 points to 10"])
 
 

@@ -137,7 +137,7 @@ def test_export_names_the_dropped_students(term):
     term.upload(ada := term.join("Ada Lovelace"), term.assign("project"))
     term.owner.ask("PATCH", f"{term.path}/students/{ada.id}", {"dropped": True})
     for form in ("csv", "canvas-csv", "moodle-csv"):
-        rows, notes = term.export(form)
+        rows, notes = term.export(form, missing="all", keep_higher=False)
         assert "Lovelace" not in repr(rows)
         assert "These students are left out, because they have dropped the course: Ada Lovelace" in notes
 
@@ -194,6 +194,6 @@ def test_grade_that_is_held_back_is_the_first_note_and_unknown_students_share_on
     project = term.assign("project", weights={"total": 15})
     term.upload(term.join("Ada Lovelace"), project)
     canvas = 'Student,ID,SIS User ID,Project (1)\nPoints Possible,,,15\n"Lovelace, Ada",1,S1,15.00\n'
-    first, second, *_ = term.export("canvas-csv", gradebook=canvas, keep_higher=True)[1]
+    first, second, *_ = term.export("canvas-csv", gradebook=canvas, missing="all")[1]
     assert "Ada Lovelace (15.00 → 0)" in first
     assert second.endswith("Ben Stone; Wei Wang (S3); Wei Wang (S4)")

@@ -66,8 +66,8 @@ def test_hand_in_has_no_score_until_it_is_tested_or_reports_are_trusted(project)
     grade = term.grade(ada, project.assignment)
     assert (grade["status"], grade["points"], grade["computed"], grade["reasons"]) == ("handed_in", None, None, [])
     assert term.rows()["Ada Lovelace"]["total"] == ada.ask("GET", f"{term.path}/me")["possible"] == 0
-    rows, notes = term.export("canvas-csv")
-    assert [row[-1] for row in rows[2:]] == ["", "0", "0", "0"]
+    rows, notes = term.export("canvas-csv", keep_higher=False)
+    assert {row[2]: row[-1] for row in rows[2:]} == {"S2": "0", "S3": "0", "S4": "0"}
     assert notes == ["Project: the file has no score for Ada Lovelace, whose hand-ins haven't been tested yet"]
     term.change(project.assignment, options={"trust_reports": True})
     assert project.grade(ada) == (100, True)

@@ -3,13 +3,17 @@
 Set TERM_SEEDS to try more sequences.
 """
 
+import math
 import os
+from base64 import b64decode
 from random import Random
 
 import pytest
 
 from app.teaching.autograders.hand_ins import read_hand_ins
+from app.teaching.roster_files.people import Person
 from tests.courses.term import ROSTER, in_days, report
+from tests.grading.platforms import Canvas, Moodle
 
 STEPS = 70
 PLACE = "place"
@@ -93,8 +97,11 @@ class RandomTerm:
 
     def import_from_gradescope(self):
         maximum = self.random.choice([30, 70])
-        rows = [f"{each},{self.random.randrange(30)},{maximum}\n" for each in self.some_of_the_roster()]
-        text = "Name,SID,Email,Total Score,Max Points\n" + "".join(rows)
+        rows = [
+            f"{each},{self.random.randrange(30)},{maximum},2020-01-02 12:00:00 +0000\n"
+            for each in self.some_of_the_roster()
+        ]
+        text = "Name,SID,Email,Total Score,Max Points,Submission Time\n" + "".join(rows)
         return self.send_with_preview(
             "POST", f"{self.path(self.gradescope)}/scores", {"text": text}, self.gradescope["id"]
         )
@@ -142,22 +149,34 @@ class RandomTerm:
 
     def check_exports(self):
         rows = [row for row in self.rows() if not row["dropped"]]
-        for form, identifier, excused in (
-            ("csv", "ID", "EX"),
-            ("canvas-csv", "SIS User ID", "EX"),
-            ("moodle-csv", "ID number", ""),
-        ):
-            header, *lines = self.term.export(form)[0]
-            exported = {line[header.index(identifier)]: dict(zip(header, line, strict=True)) for line in lines}
-            assert exported.keys() - {""} == {row["sis_id"] for row in rows}
-            for row in rows:
-                line = exported[row["sis_id"]]
-                assert form != "csv" or line["Total"] == str(row["total"])
-                for assignment, cell in zip(self.assignments, row["cells"], strict=True):
-                    if cell["points"] is not None:
-                        assert line[assignment["title"]] == str(cell["points"])
-                    elif assignment["title"] in line:
-                        assert line[assignment["title"]] == {"excused": excused, "missing": "0"}.get(cell["status"], "")
+        header, *lines = self.term.export("csv")[0]
+        exported = {line[header.index("ID")]: dict(zip(header, line, strict=True)) for line in lines}
+        assert exported.keys() - {""} == {row["sis_id"] for row in rows}
+        grades, people = {}, [Person(row["name"], row["sis_id"], canvas_id=str(at)) for at, row in enumerate(rows, 1)]
+        for row, person in zip(rows, people, strict=True):
+            line = exported[row["sis_id"]]
+            assert line["Total"] == str(row["total"])
+            for item, (assignment, cell) in enumerate(zip(self.assignments, row["cells"], strict=True)):
+                grade = (
+                    {"excused": "EX", "missing": 0}.get(cell["status"], "")
+                    if cell["points"] is None
+                    else cell["points"]
+                )
+                if cell["points"] is not None or assignment["title"] in line:
+                    assert line[assignment["title"]] == str(grade)
+                    grades |= {(person, item): grade} if grade != "" else {}
+        summaries = self.term.owner.ask("GET", self.term.path)["assignments"]
+        items = {item: (each["title"], each["possible"] or 1) for item, each in enumerate(summaries)}
+        maximums = {each["id"]: each["possible"] or 1 for each in summaries}
+        for platform in (Canvas(people, items), Moodle(people, items)):
+            expected = {key: each for key, each in grades.items() if each != "EX" or isinstance(platform, Canvas)}
+            body = {"form": platform.form, "gradebook": platform.export(), "maximums": maximums}
+            file = self.term.owner.ask("POST", f"{self.term.path}/export", body, 200 if expected else 422)
+            if expected:
+                # Corrections may exceed the maximum.
+                platform.items = {item: (title, math.inf) for item, (title, _) in items.items()}
+                platform.load(b64decode(file["content"]).decode())
+            assert platform.grades == expected
 
 
 @pytest.mark.slow

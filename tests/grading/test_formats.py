@@ -13,10 +13,10 @@ from typing import Any
 import pytest
 
 from app.cli import main
-from app.teaching.grading.formats.canvas import GradebookError, canvas_csv, fill_in
 from app.teaching.grading.formats.document import grades_document, gradescope_document
+from app.teaching.grading.formats.export_texts import ExportError
+from app.teaching.grading.formats.exports import Destination, Export, export
 from app.teaching.grading.formats.files import files_of
-from app.teaching.grading.formats.moodle import moodle_csv
 from app.teaching.grading.formats.tables import csv_text, items_csv, table_text
 from app.teaching.grading.formats.xapi import statements
 from app.teaching.grading.naming import Naming, Person, RosterError, read_roster
@@ -51,6 +51,14 @@ def sheet(book: Book, student: str) -> Sheet:
 
 def rows(text: str) -> list[dict[str, str]]:
     return list(csv.DictReader(io.StringIO(text.removeprefix("\ufeff"))))
+
+
+def without_gradebook(form: str, book: Book, roster: dict[str, Person]) -> str:
+    return export(form, book, Naming(roster=roster), Destination(keep_higher=False)).text
+
+
+def fill_in(gradebook: str, book: Book, naming: Naming, title: str | None = None) -> Export:
+    return export("canvas-csv", book, naming, Destination(gradebook, title))
 
 
 def test_missing_scenarios_score_zero(book: Book) -> None:
@@ -88,7 +96,6 @@ def test_exports_use_pseudonyms_by_default(book: Book) -> None:
         table_text(book, naming),
         json.dumps(grades_document(book, naming)),
         items_csv(book, naming),
-        canvas_csv(book, naming),
         statements(book, naming),
     ]
     for text in texts:
@@ -142,10 +149,14 @@ def test_gradescope_scores_an_unverified_trace_zero_with_a_reason(book: Book) ->
 
 
 def test_canvas_csv_has_identity_columns_and_possible_points(book: Book) -> None:
-    lines = list(csv.reader(io.StringIO(canvas_csv(book, WITH_NAMES))))
+    lines = list(csv.reader(io.StringIO(without_gradebook("canvas-csv", book, EVERYBODY))))
     assert lines[0] == ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", "The Raft algorithm"]
     assert lines[1] == ["    Points Possible", "", "", "", "", str(POSSIBLE)]
-    assert [(line[0], line[5]) for line in lines[2:]] == [("Ada Lovelace", "34"), ("Ben", "11"), ("Eve", "0")]
+    assert [(line[0], line[5]) for line in lines[2:]] == [
+        ("Ada Lovelace (S100)", "34"),
+        ("Ben (ben)", "11"),
+        ("Eve (eve@example.edu)", "0"),
+    ]
 
 
 GRADEBOOK = """\ufeffStudent,ID,SIS User ID,SIS Login ID,Section,Quiz (77),The Raft algorithm (4711),Final Score
@@ -166,22 +177,21 @@ def test_exported_gradebook_is_filled_in_for_matching_students(book: Book) -> No
     filled = fill_in(GRADEBOOK, book, WITH_NAMES)
     lines = list(csv.reader(io.StringIO(filled.text)))
     assert lines[0] == ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", "The Raft algorithm (4711)"]
-    assert lines[2] == ["    Points Possible", "", "", "", "", "140"]
-    assert lines[3] == ["Lovelace, Ada", "101", "s1", "ada", "One", in_canvas(34)]
-    assert lines[4] == ["Other, Ben", "102", "s2", "BEN", "One", in_canvas(11)], "by the login"
-    assert lines[5] == ["Student, Test", "103", "", "x", "One", "7"], "who has no grade keeps what was there"
-    assert filled.missing == ("Eve",)
+    assert lines[1] == ["    Points Possible", "", "", "", "", "140"]
+    assert lines[2] == ["Lovelace, Ada", "101", "s1", "ada", "", in_canvas(34)]
+    assert lines[3:] == [["Other, Ben", "102", "s2", "BEN", "", in_canvas(11)]], "by the login, and nobody else"
+    assert filled.notes[0].startswith("Eve is not in the gradebook")
 
 
 def test_a_gradebook_without_the_assignment_gets_a_column_for_it(book: Book) -> None:
     filled = fill_in(GRADEBOOK, book, WITH_NAMES, "Homework 3")
     lines = list(csv.reader(io.StringIO(filled.text)))
-    assert [line[-1] for line in lines] == ["Homework 3", "", str(POSSIBLE), "34", "11", ""]
+    assert [line[-1] for line in lines] == ["Homework 3", str(POSSIBLE), "34", "11"]
 
 
 def test_invalid_gradebook_is_rejected(book: Book) -> None:
     for text in ("", "a,b\n1,2\n"):
-        with pytest.raises(GradebookError, match="isn't a Canvas gradebook"):
+        with pytest.raises(ExportError, match="isn't a Canvas gradebook"):
             fill_in(text, book, WITH_NAMES)
 
 
@@ -191,8 +201,8 @@ def test_roster_resolves_class_pseudonyms() -> None:
     judge = grader()
     book = book_of([("student-417", judge.grade("x", signed(session(participant="student-417"))))], judge.assignments)
     lines = list(csv.reader(io.StringIO(fill_in(GRADEBOOK, book, Naming(roster=roster)).text)))
-    assert lines[3][-1] == in_canvas(15)
-    (moodle,) = rows(moodle_csv(book, Naming(True, roster)))
+    assert lines[2][-1] == in_canvas(15)
+    (moodle,) = rows(without_gradebook("moodle-csv", book, roster))
     assert (moodle["Full name"], moodle["ID number"], moodle["Email address"]) == (
         "Ada Lovelace",
         "s1",
@@ -203,8 +213,9 @@ def test_roster_resolves_class_pseudonyms() -> None:
 
 
 def test_moodle_csv_has_grades_and_feedback(book: Book) -> None:
-    ada, _, eve = rows(moodle_csv(book, Naming(roster=EVERYBODY)))
-    assert (ada["The Raft algorithm"], ada["Maximum grade"]) == ("24.11", "100"), "34 of 141, and Moodle takes 100"
+    ada, _, eve = rows(without_gradebook("moodle-csv", book, {name: Person(name, name) for name in EVERYBODY}))
+    assert ada["The Raft algorithm"] == "24.11"
+    assert ada["Feedback comments"].endswith("The grade is scaled from 141 points to 100.")
     assert ada["Feedback comments"].startswith(
         "Leader election: 15 of 15. Split votes and random timeouts: 19 of 19. Log replication"
     )
@@ -214,7 +225,7 @@ def test_moodle_csv_has_grades_and_feedback(book: Book) -> None:
 def test_moodle_csv_omits_students_without_an_identifier(book: Book) -> None:
     """Moodle would assign the grade of such a row to the student in the previous row."""
     known = {"Ada Lovelace": EVERYBODY["Ada Lovelace"], "Ben": Person("Ben")}
-    assert [row["Full name"] for row in rows(moodle_csv(book, Naming(roster=known)))] == ["Ada Lovelace"]
+    assert [row["Full name"] for row in rows(without_gradebook("moodle-csv", book, known))] == ["Ada Lovelace"]
 
 
 def test_the_general_csv_has_a_line_for_each_goal_and_question(book: Book) -> None:
@@ -258,9 +269,13 @@ def folder(tmp_path: Path) -> Path:
 @pytest.mark.parametrize("form", ["table", "json", "canvas-csv", "csv", "xapi"])
 @pytest.mark.slow
 def test_command_writes_each_format_to_stdout_or_a_file(
-    folder: Path, form: str, capsys: pytest.CaptureFixture[str]
+    folder: Path, form: str, capsys: pytest.CaptureFixture[str], tmp_path_factory: pytest.TempPathFactory
 ) -> None:
     command = ["grade", str(folder), "--format", form, "--names", "--scenarios", "an-election"]
+    if form == "canvas-csv":
+        gradebook = tmp_path_factory.mktemp("canvas") / "canvas.csv"
+        gradebook.write_text("Student,ID,The Raft algorithm (1)\nPoints Possible,,15\nAda,1,\nBen,2,\n")
+        command += ["--gradebook", str(gradebook)]
     assert main(command) == 0
     said = capsys.readouterr()
     assert [line.partition(",")[0] for line in said.err.splitlines()] == ["Signatures were not checked"]
@@ -276,12 +291,12 @@ def test_command_warns_about_students_that_moodle_cannot_match(
 ) -> None:
     roster = folder / "roster.csv"
     roster.write_text("participant;name;id\nAda;Ada Lovelace;S100\n", encoding="utf-8-sig")
-    command = ["grade", str(folder), "--format", "moodle-csv", "--lesson", LESSON]
+    command = ["grade", str(folder), "--format", "moodle-csv", "--lesson", LESSON, "--overwrite"]
     assert main([*command, "--roster", str(roster)]) == 0
     said = capsys.readouterr()
     assert [row["ID number"] for row in rows(said.out)] == ["S100"]
-    assert "Ben is left out: the roster has no username, ID number or email for them" in said.err
-    assert "points to 100, the default maximum in Moodle" in said.err
+    assert "left out, because Moodle can't identify them for certain: Ben" in said.err
+    assert "scaled from 141 points to 100" in said.err
     assert main(command) == 2
     assert "Moodle can't identify any of these students" in capsys.readouterr().err
 
@@ -306,7 +321,7 @@ def test_per_student_format_needs_a_folder_for_several_students(
     [
         (["--lesson", "gone"], "there is no lesson 'gone'"),
         (["--rubric", "none.yaml", "--lesson", LESSON], "none.yaml"),
-        (["--gradebook", "x.csv"], "--gradebook is filled in with --format canvas-csv"),
+        (["--gradebook", "x.csv"], "--gradebook needs --format canvas-csv or moodle-csv"),
         (["--gradebook", "x.csv", "--format", "canvas-csv"], "cannot read x.csv"),
         (["--roster", "x.csv"], "cannot read x.csv"),
         (["--replays"], "--replays go beside the pages"),

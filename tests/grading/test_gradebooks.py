@@ -10,7 +10,7 @@ import pytest
 
 from app.cli import main
 from app.cli.table_files import roster_in
-from app.teaching.grading.formats.canvas import canvas_csv, fill_in
+from app.teaching.grading.formats.exports import Destination, export
 from app.teaching.grading.naming import Naming, Person, RosterError, read_roster
 from app.teaching.grading.sheet import Book, book_of
 from tests.grading.sessions import LESSON, assignment, grader, session, signed
@@ -35,8 +35,15 @@ def book(*participants: str) -> Book:
     return book_of(graded, judge.assignments)
 
 
-def grades(text: str) -> list[str]:
-    return [row[-1] for row in list(csv.reader(io.StringIO(text)))[3:]]
+def grades(text: str) -> dict[str, str]:
+    """Return the last cell of each student's row, by their Canvas ID."""
+    return {row[1]: row[-1] for row in list(csv.reader(io.StringIO(text)))[2:]}
+
+
+def fill_in(text: str, graded: Book, naming: Naming) -> tuple[dict[str, str], list[str]]:
+    """Return the exported grades, and the students who weren't found."""
+    exported = export("canvas-csv", graded, naming, Destination(text))
+    return grades(exported.text), [note.partition(" is not in the gradebook")[0] for note in exported.notes]
 
 
 TWO_OF_ONE_NAME = (["Wang, Wei", "5002", "S101", "wwang"], ["Wang, Wei", "5003", "S102", "wwang2"])
@@ -45,34 +52,34 @@ TWO_OF_ONE_NAME = (["Wang, Wei", "5002", "S101", "wwang"], ["Wang, Wei", "5003",
 def test_student_with_the_same_name_does_not_get_the_grade() -> None:
     roster = {"Wei": Person("Wei Wang", "S101")}
     filled = fill_in(gradebook(*TWO_OF_ONE_NAME), book("Wei"), Naming(roster=roster))
-    assert (grades(filled.text), filled.missing) == (["15", ""], ())
+    assert filled == ({"5002": "15"}, [])
     unknown = fill_in(gradebook(*TWO_OF_ONE_NAME), book("Wei Wang"), Naming(with_names=True))
-    assert (grades(unknown.text), unknown.missing) == (["", ""], ("Wei Wang",))
+    assert unknown == ({}, ["Wei Wang"])
 
 
 def test_matching_name_does_not_override_a_different_id() -> None:
     """Wei Wang (S101) has left the course, and the remaining Wei Wang is a different student."""
     roster = {"Wei": Person("Wei Wang", "S101")}
     filled = fill_in(gradebook(TWO_OF_ONE_NAME[1]), book("Wei"), Naming(with_names=True, roster=roster))
-    assert (grades(filled.text), filled.missing) == ([""], ("Wei Wang",))
+    assert filled == ({}, ["Wei Wang"])
 
 
 def test_canvas_id_is_not_matched_against_sis_id() -> None:
     students = (["Lovelace, Ada", "5001", "5002", "ada"], ["Hopper, Grace", "5002", "5009", "grace"])
     roster = {"Ada": Person("Ada Lovelace", "5002")}
-    assert grades(fill_in(gradebook(*students), book("Ada"), Naming(roster=roster)).text) == ["15", ""]
+    assert fill_in(gradebook(*students), book("Ada"), Naming(roster=roster)) == ({"5001": "15"}, [])
 
 
 @pytest.mark.parametrize("delimiter", [",", ";", "\t"])
 def test_gradebook_delimiter_is_detected(delimiter: str) -> None:
     text = gradebook(["Lovelace, Ada", "5001", "S100", "ada"], delimiter=delimiter)
-    assert grades(fill_in(text, book("Ada Lovelace"), Naming(with_names=True)).text) == ["15"]
+    assert fill_in(text, book("Ada Lovelace"), Naming(with_names=True)) == ({"5001": "15"}, [])
 
 
 def test_gradebook_may_have_separate_first_and_last_names() -> None:
     text = "LastName,FirstName,ID,SIS Login ID,Section,The Raft algorithm (222)\nLovelace,Ada,5001,ada,CS 101,\n"
-    filled = fill_in(text, book("Ada Lovelace"), Naming(with_names=True))
-    assert filled.text.splitlines()[1] == "Lovelace,Ada,5001,ada,CS 101,15"
+    text += f"Points Possible,,,,,{assignment().total}\n"
+    assert fill_in(text, book("Ada Lovelace"), Naming(with_names=True)) == ({"5001": "15"}, [])
 
 
 def test_unknown_assignment_warns_and_suggests_the_closest_name(
@@ -84,16 +91,16 @@ def test_unknown_assignment_warns_and_suggests_the_closest_name(
     command = ["grade", str(trace), "--lesson", LESSON, "--format", "canvas-csv", "--gradebook", str(export)]
     assert main([*command, "--assignment", "The Raft algoritm"]) == 0
     said = capsys.readouterr()
-    assert grades(said.out) == ["15"]
+    assert grades(said.out) == {"5001": "15"}
     assert "no assignment named 'The Raft algoritm', so Canvas will create it" in said.err
     assert "did you mean 'The Raft algorithm'?" in said.err
 
 
-def test_ambiguous_students_are_omitted_without_a_gradebook() -> None:
+def test_students_without_an_identifier_are_omitted_without_a_gradebook() -> None:
     """Canvas would assign both grades to the first student with that name."""
     roster = {"a": Person("Wei Wang"), "b": Person("Wei Wang"), "c": Person("Wei Wang", "S103"), "d": Person("Ada")}
-    text = canvas_csv(book("a", "b", "c", "d"), Naming(roster=roster))
-    assert [row[:3] for row in list(csv.reader(io.StringIO(text)))[2:]] == [["Wei Wang", "", "S103"], ["Ada", "", ""]]
+    text = export("canvas-csv", book("a", "b", "c", "d"), Naming(roster=roster), Destination(keep_higher=False)).text
+    assert [row[:3] for row in list(csv.reader(io.StringIO(text)))[2:]] == [["Wei Wang (S103)", "", "S103"]]
 
 
 @pytest.mark.parametrize(

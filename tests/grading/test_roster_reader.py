@@ -7,8 +7,8 @@ import pytest
 from app.cli.table_files import roster_in
 from app.common.errors import RequestError
 from app.teaching.courses.gradescope import read_scores
-from app.teaching.grading.formats.canvas import fill_columns, people_in
 from app.teaching.grading.formats.columns import Column
+from app.teaching.grading.formats.exports import Destination, export_columns, people_in
 from app.teaching.roster.names import read_identity
 from app.teaching.roster.upload import as_table, read_upload
 from app.teaching.roster_files.parser import RosterError, parse_roster, read_roster
@@ -230,9 +230,10 @@ def test_one_shared_identifier_does_not_outweigh_another_name_and_id():
 
 def test_canvas_gradebook_is_read_like_a_roster():
     text = "Spring term\n" + (ROSTERS / "roster-canvas-test-student.csv").read_text(encoding="utf-8-sig")
-    assert people_in(text) == EXPECTED["canvas-test-student.csv"]
+    assert people_in("canvas-csv", text) == EXPECTED["canvas-test-student.csv"]
     slipped = {"gus": Person("Gus New", "S50", "st0")}
-    assert fill_columns(text, slipped, [Column("Homework 1", 20, {"gus": 7}, {})]).missing == ("gus",)
+    exported = export_columns("canvas-csv", slipped, [Column("Homework 1", 20, {"gus": 7})], Destination(text))
+    assert exported.notes[0].startswith("Gus New is not in the gradebook")
 
 
 def test_scores_are_read_like_rosters():
@@ -250,3 +251,42 @@ def test_scores_are_read_like_rosters():
 def test_invisible_character_in_a_name_is_named(name, says):
     with pytest.raises(RequestError, match=says):
         read_identity(name)
+
+
+SCORES = "Name;SID;Total Score;Max Points;Submission Time\nAda Lovelace;S1;{};{};{}\n"
+
+
+@pytest.mark.parametrize(
+    ("cells", "expected"),
+    [
+        (("7.125", "10.0", "2027-01-15 23:59:00 -0800"), (7.125, 10, 1_800_086_340)),
+        (("7,125", "10,0", "2027-01-16T07:59:00Z"), (7.125, 10, 1_800_086_340)),
+        (("1,250.5", "2 000", ""), (1250.5, 2000, None)),
+    ],
+)
+def test_scores_are_read_in_any_locale(cells, expected):
+    (score,) = read_scores(SCORES.format(*cells))
+    assert (score.points, score.possible, score.submitted_at) == expected
+
+
+@pytest.mark.parametrize(
+    ("cells", "says"),
+    [
+        *(((7, 10, each), f"“{each}” on line 2") for each in ("1/2/2027 23:59", "2027-01-15 23:59:00", "46402.99")),
+        *(((each, 10, ""), "score on line 2") for each in ("1,000", "08. Mai", "nan", "1_0", "1.2.3")),
+        ((7, 10, ""), "Line 2 has no “Submission Time”"),
+    ],
+)
+def test_unclear_scores_and_times_are_refused(cells, says):
+    with pytest.raises(RequestError, match=says):
+        read_scores(SCORES.format(*cells), needs_times=True)
+
+
+def test_graded_row_without_a_score_is_refused():
+    with pytest.raises(RequestError, match="score on line 3"):
+        read_scores("Name,SID,Total Score,Max Points,Status\nBen,S2,,10,Missing\nAda,S1,,10,Graded\n")
+
+
+def test_scores_with_a_repeated_column_are_refused():
+    with pytest.raises(RequestError, match="more than one column called “Total Score”"):
+        read_scores("Name,SID,Total Score,Max Points,Total Score\nAda Lovelace,S1,7,10,70\n")

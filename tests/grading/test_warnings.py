@@ -5,7 +5,7 @@ import re
 import pytest
 
 from app.cli import main
-from app.cli.grade_outputs import FORMATS
+from app.cli.grade_outputs import FORMATS, PLATFORM_FORMATS
 from tests.grading.sessions import KEY, LESSON, changed, session, signed, wrong
 
 
@@ -23,6 +23,7 @@ def grade(tmp_path, capsys, monkeypatch):
             (tmp_path / "in" / name / "run.trace.jsonl").write_bytes(content)
         out = tmp_path / "out"
         more = ["--names", "--lesson", LESSON, "--roster", tmp_path / "roster.csv", "--out", out, *options]
+        more += ["--overwrite"] if form in PLATFORM_FORMATS else []
         assert main(["grade", str(tmp_path / "in"), "--format", form, *map(str, more)]) == 0
         files = sorted(out.iterdir()) if out.is_dir() else [out]
         return "".join(file.read_text(encoding="utf-8") for file in files), capsys.readouterr().err

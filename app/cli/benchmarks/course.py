@@ -111,10 +111,11 @@ async def _measure(app: ASGIApp, context: Context, count: int) -> list[FigureRow
     async def read_practice() -> None:
         context.courses.kinds["practice"].read_work(course, next(practice))
 
+    export = {"form": "canvas-csv", "missing": "all", "keep_higher": False}
     measures: list[tuple[str, int | None, Callable[[], Awaitable[Any]]]] = [
         ("the gradebook", 1_000, lambda: client(owner).request("GET", f"{path}/gradebook")),
         ("the course's overview", None, lambda: client(owner).request("GET", path)),
-        ("an export for Canvas", None, lambda: client(owner).request("POST", f"{path}/export", {"form": "canvas-csv"})),
+        ("an export for Canvas", None, lambda: client(owner).request("POST", f"{path}/export", export)),
         ("a student's link, with picking their name", 50, first_visit),
         ("a student's link, later", 50, later_visit),
         (

@@ -25,7 +25,6 @@ class Parts(Texts):
     gradebook_unreadable = Text("the gradebook can't be read: {reason}")
     not_a_gradebook = Text("this isn't a Canvas gradebook, whose first line has the columns {columns}")
     one_lesson_only = Text("{form} covers one lesson; choose it with --lesson")
-    unknown_to_moodle = Text("Moodle can't identify any of these students; use a roster with login, id or email")
     attempts_deleted = Text("{name}: {count:earlier attempt was|earlier attempts were} deleted under this name.")
     other_attempts_deleted = Text("{count:attempt was|attempts were} deleted by students who haven't started over.")
     began_as = Text("{name}: started the work as {former}.")

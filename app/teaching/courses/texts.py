@@ -78,6 +78,15 @@ class CourseErrors(Texts):
     uploads_limit = Text("You can upload at most {count} reports.")
     not_gradescope_scores = Text("This isn't a Gradescope score file. It needs the {column} column.")
     second_score = Text("Line {line} has a second, different score for {name}.")
+    repeated_column = Text("The file has more than one column called “{column}”.")
+    bad_submission_time = Text(
+        "The submission time “{value}” on line {line} isn't in Gradescope's form, 2027-01-15 23:59:00 -0800. "
+        "Download the file again, and don't save it in a spreadsheet."
+    )
+    no_submission_time = Text(
+        "Line {line} has no “Submission Time”, so the late penalty can't be applied. "
+        "Use Gradescope's file with that column, or remove the penalty."
+    )
     bad_score = Text("The score on line {line} isn't a number of points.")
 
 

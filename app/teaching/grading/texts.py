@@ -70,22 +70,6 @@ class Grades(Texts):
         "{student} is not in the gradebook, or shares a name with another student; a roster can say who this is"
     )
     new_column = Text("the gradebook has no assignment named {name}, so Canvas will create it")
-    scaled_to_canvas = Text("{title}: the scores are scaled from {possible} points to the {maximum} in Canvas's column")
-    no_points_in_canvas = Text(
-        "{title}: Canvas's column has {maximum} points, so the scores are not scaled, and are out of {possible}"
-    )
     excused_in_canvas = Text("{title}: these students are excused in Canvas, and stay excused: {names}")
-    higher_kept = Text("{title}: these grades in Canvas are kept, because the file would have lowered them: {names}")
-    higher_replaced = Text("{title}: importing the file lowers these grades in Canvas: {names}")
     did_you_mean = Text("did you mean {name}?")
-    namesake = Text(
-        "{student} is left out: the name isn't unique, and there's no identifier; use a gradebook or a roster"
-    )
-    not_in_moodle = Text("{student} is left out: the roster has no username, ID number or email for them")
     not_started = Text("{count:student|students} on the roster did not take part, and the file has no grade for them")
-    lacks_identifier = Text("“{column}” is empty for {names}, so Moodle could give their grades to somebody else")
-    map_by = Text("identify the students by “{column}”, which everyone has")
-    no_complete_identifier = Text(
-        "each identifier is missing for some student, so fill in the roster before you import"
-    )
-    moodle_maximum = Text("the scores are scaled from {possible} points to {points}, the default maximum in Moodle")

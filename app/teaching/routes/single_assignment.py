@@ -11,7 +11,7 @@ from fastapi import APIRouter, Request
 from pydantic import Field
 from starlette.responses import JSONResponse, RedirectResponse
 
-from app.common.errors import RequestError, as_sentence, message_of
+from app.common.errors import RequestError
 from app.common.languages import Words
 from app.common.texts import Errors
 from app.common.wire.course.base import PreviewedChange
@@ -19,9 +19,9 @@ from app.teaching.context import Context
 from app.teaching.courses import linking
 from app.teaching.courses.ownership import Ownership, ownership_of
 from app.teaching.courses.texts import CourseErrors, CourseNotes
-from app.teaching.grading.formats.canvas import GradebookError
 from app.teaching.grading.formats.dashboard import REPORTS, TOTALS, TOTALS_CSV, Graded, GradeRequest
-from app.teaching.grading.formats.exports import ExportError
+from app.teaching.grading.formats.export_texts import ExportError
+from app.teaching.grading.formats.exports import Destination
 from app.teaching.grading.texts import Grades
 from app.teaching.lectures.state import LectureState
 from app.teaching.roster.entries import RosterEntry
@@ -60,10 +60,10 @@ class Points(Weights):
 
 
 class GradesRequest(Body):
-    """A request for grades. The Canvas format also needs the exported gradebook to fill in.
+    """A request for grades. A file for Canvas or Moodle needs the platform's `gradebook`, unless `keep_higher` is off.
 
-    `column` names the gradebook column, by default after the lecture or homework. `missing` is what happens to the
-    students on the roster who did not take part.
+    `column` names the gradebook column, by default after the lecture or homework, and `maximum` is its points.
+    `missing` is what happens to the students on the roster who did not take part.
     """
 
     form: Literal["totals", "totals-csv", "canvas-csv", "moodle-csv", "reports"]
@@ -72,12 +72,15 @@ class GradesRequest(Body):
     gradebook: str | None = None
     column: str = Field("", max_length=200)
     missing: Literal["omit", "zero"] = "omit"
+    maximum: float | None = Field(None, gt=0, le=MAX_POINTS)
+    keep_higher: bool = True
 
     def options(self, words: Words, absent: Sequence[RosterEntry]) -> GradeRequest:
         """Return the grading options, with warnings in the language of `words`."""
         points = self.points.model_dump(exclude_none=True)
         zeros = {f"absent-{entry.id}": entry.person for entry in absent if self.missing == "zero"}
-        return GradeRequest(self.form, True, self.lesson, points, self.gradebook, words.tag, self.column.strip(), zeros)
+        destination = Destination(self.gradebook, maximum=self.maximum, keep_higher=self.keep_higher)
+        return GradeRequest(self.form, True, self.lesson, points, destination, words.tag, self.column.strip(), zeros)
 
 
 class IdentifyRequest(PreviewedChange):
@@ -112,8 +115,8 @@ def roster_router(
         absent = session.state.roster.free
         try:
             graded = await grade(session, body.options(words, absent))
-        except (ExportError, GradebookError) as error:
-            raise RequestError("bad_grades", as_sentence(message_of(error)), where="form", status=422) from None
+        except ExportError as error:
+            raise error.as_request_error("bad_grades", "form") from None
         state = session.state
         notes = [words(note) for note in (*attempt_notes(state), *_differences(state))]
         document: dict[str, Any]

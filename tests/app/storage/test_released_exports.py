@@ -9,6 +9,7 @@ import io
 import json
 import os
 from base64 import b64decode
+from collections import defaultdict
 from pathlib import Path
 from zipfile import ZipFile
 
@@ -20,6 +21,8 @@ from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
 from tests.courses.test_migration import check_gradebooks
 
 TABLES = ("totals-csv", "canvas-csv", "moodle-csv")
+PLATFORM_FORMS = TABLES[1:]
+IDENTIFIERS = ("SIS User ID", "ID number", "SIS Login ID", "Username", "Email address", "ID", "Section")
 DETAILS = ("student", "scenario", "item", "points", "worth")
 ADDED_TRACES = {
     # A student's own attacks in two rounds, which 0.5.0 left out.
@@ -108,7 +111,9 @@ def export_session(teacher, path):
     }
     for lesson in (each["id"] for each in totals["lessons"]):
         for form in (*TABLES, "reports"):
-            response = teacher.client.post(f"{path}/grades", json={"form": form, "lesson": lesson, "missing": "zero"})
+            response = teacher.client.post(
+                f"{path}/grades", json={"form": form, "lesson": lesson, "missing": "zero", "keep_higher": False}
+            )
             file = response.json()
             if response.is_error:
                 found[f"{lesson} {form}"] = file["code"]
@@ -130,10 +135,55 @@ def export_course(served, teacher, path):
     served.run(courses.gradebook(courses.find(path.rpartition("/")[2])).settle())
     course = teacher.ask("GET", path)
     found = {"expires_at": course["expires_at"]}
-    for form in ("csv", "canvas-csv", "moodle-csv"):
-        wanted = {"form": form, "assignments": [each["id"] for each in course["assignments"]], "missing": "blank"}
-        response = teacher.client.post(f"{path}/export", json=wanted)
-        found[form] = response.json()["code"] if response.is_error else lines_of(response.json())
+    ids = [each["id"] for each in course["assignments"]]
+    found["csv"] = lines_of(
+        teacher.ask("POST", f"{path}/export", {"form": "csv", "assignments": ids, "missing": "blank"})
+    )
+    for form in PLATFORM_FORMS:
+        # Together, the assignments would need empty cells, which erase grades.
+        wanted = {"form": form, "missing": "blank", "keep_higher": False}
+        responses = (teacher.client.post(f"{path}/export", json=wanted | {"assignments": [each]}) for each in ids)
+        files = [lines_of(each.json()) for each in responses if each.is_success]
+        found[form] = [line for lines in files for line in cells_in(lines)] or "bad_grades"
+    return found
+
+
+def cells_in(lines):
+    """Return the grades, maximums and feedback in a platform's file, each with its column and student.
+
+    Up to 0.11.0, files also had empty cells, rows without an identifier, feedback columns with gaps, and Moodle's
+    unused "Maximum grade". Feedback didn't mention scaling, and Canvas's names had no identifier appended.
+    """
+    found = []
+    for row in csv.DictReader(lines):
+        name = row.pop("Student", None) or row.pop("Full name")
+        identifiers = [row.pop(title, "") for title in IDENTIFIERS]
+        identifier = next(filter(None, identifiers), "")
+        row.pop("Maximum grade", None)
+        if "Feedback comments" in row:
+            row[f"{next(iter(row))} (feedback)"] = row.pop("Feedback comments").partition(" The grade is scaled")[0]
+        student = f"{name.removesuffix(f' ({identifier})')} {identifier}".strip()
+        if identifier or student == "Points Possible":
+            found += [(title, student, cell) for title, cell in row.items() if cell not in ("", "Excused")]
+    students = defaultdict(set)
+    for title, student, _ in found:
+        students[title] |= {student} - {"Points Possible"}
+    kept = {
+        title
+        for title, each in students.items()
+        if each and each >= students.get(title.removesuffix(" (feedback)"), each)
+    }
+    return [" | ".join(each) for each in found if each[0] in kept]
+
+
+def comparable(exports):
+    """Return a session's or course's exports, with the files for platforms as sorted cells."""
+    found = dict(exports)
+    for key, file in exports.items():
+        if key.endswith(PLATFORM_FORMS) and file != "bad_grades":
+            name, lines = ([], file) if key in PLATFORM_FORMS else (file[:1], file[1:])
+            cells = sorted(lines if " | " in lines[0] else cells_in(lines))
+            found[key] = [*name, *cells] if cells else "bad_grades"
     return found
 
 
@@ -167,7 +217,9 @@ def test_rooms_points_exports_and_links_are_unchanged(release, tmp_path, serve):
         export = then["shown"][f"/api/homework/{homework['homework']}"]
         if homework["has_problems"] and export["points"] and not export["archive"]:
             export["archive"] = ["homework.grading"]
-    assert shown == then["shown"]
+    assert shown.keys() == then["shown"].keys()
+    for path, exports in shown.items():
+        assert comparable(exports) == comparable(then["shown"][path])
     # These use the rooms that the exports have loaded.
     check_unchanged(expected, served)
     check_gradebooks(served, expected)

@@ -128,7 +128,7 @@ def test_namesakes_are_both_exported(serve):
         begin(served, homework, name)
     results = teacher.ask("GET", f"{path_of(homework)}/results")
     assert ([row["listed"] for row in results["students"]], results["missing"]) == ([True, True], ["Ada Lovelace"])
-    exported = b64decode(grades(teacher, homework, "moodle-csv")["content"]).decode()
+    exported = b64decode(grades(teacher, homework, "moodle-csv", keep_higher=False)["content"]).decode()
     assert ("S1" in exported, "S2" in exported) == (True, True)
 
 

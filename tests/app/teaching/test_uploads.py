@@ -91,10 +91,11 @@ def test_an_upload_gets_the_grades_and_files_of_the_command(served, tmp_path, ca
     command += [str(tmp_path / "submissions.zip"), "--names", "--workers=1", "--lesson", LESSON, "--scenarios", FIRST]
     assert main(["grade", *command, "--format", "json"]) == 0
     assert export(teacher, path, f"{only_first}&unsigned=40", "json", roster=roster).decode() == capsys.readouterr().out
-    assert b"ada,,S1,ada@example.edu,34,34," in export(
-        teacher, path, f"{only_first}&scenario={SECOND}", "moodle-csv", roster=roster
+    assert b"ada,S1,ada@example.edu,34," in export(
+        teacher, path, f"{only_first}&scenario={SECOND}", "moodle-csv", roster=roster, keep_higher=False
     )
-    assert teacher.refused("POST", f"{path}/export", {"form": "moodle-csv"}) == (422, "bad_export")
+    refused = teacher.ask("POST", f"{path}/export", {"form": "moodle-csv"}, 422)
+    assert (refused["code"], refused["needs"]) == ("bad_export", "gradebook")
     reports = zipfile.ZipFile(io.BytesIO(export(teacher, path, "", "html")))
     assert reports.namelist() == ["ada.html", "ben.html", "cleo.html", "dev.html"]
 

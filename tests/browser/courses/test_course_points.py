@@ -10,6 +10,7 @@ from tests.app.conftest import make_settings, serve  # noqa: F401 - fixtures
 from tests.app.graded import Solver, right, spy_on_keys, wrong
 from tests.browser.course_pages import StaffPage, StudentPage, submit_dialog
 from tests.browser.round_player import RoundPlayer
+from tests.browser.uploads import refused
 from tests.catalogue import built_in_lessons
 from tests.courses.term import ROSTER, Term
 from tests.courses.test_homework_export import BY_TERM, RAFT
@@ -99,10 +100,14 @@ def test_pages_agree_on_a_student_in_the_middle_of_a_quiz(page, new_context, wat
     page.get_by_text("Assignments, column names and maximums").click()
     page.get_by_label("Maximum for Homework").fill("20")
     staff.press("Download")
+    expect(page.get_by_role("dialog")).to_contain_text("Without Moodle's gradebook, the file could overwrite grades")
+    refused(watch)
+    page.get_by_label("Export without the gradebook").check()
+    staff.press("Download")
     expect(page.get_by_role("dialog")).to_contain_text("scaled from 100 points to 20")
     with page.expect_download() as download:
         staff.press("Download anyway")
-    assert download.value.path().read_text(encoding="utf-8-sig").splitlines()[1].split(",")[3:5] == [
+    assert download.value.path().read_text(encoding="utf-8-sig").splitlines()[1].split(",")[2:4] == [
         "ada@example.edu",
         "21",
     ]
@@ -168,9 +173,10 @@ def test_a_lecture_says_why_it_has_no_points_and_exports_one_lesson(page, serve)
     page.get_by_role("button", name="Export").click()
     page.get_by_label("Format").select_option(label="Moodle")
     page.get_by_label("Lesson of Tuesday group").select_option(label="Invent Raft")
+    page.get_by_label("Export without the gradebook").check()
     with page.expect_download() as download:
         page.get_by_role("button", name="Download").click()
-    assert "Tuesday group: Invent Raft,Feedback comments" in download.value.path().read_text(encoding="utf-8")
+    assert "Email address,Tuesday group: Invent Raft\n" in download.value.path().read_text(encoding="utf-8")
 
 
 def test_erasing_asks_about_a_participant_who_only_has_the_students_login_as_a_name(page, serve):  # noqa: F811

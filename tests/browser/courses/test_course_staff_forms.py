@@ -115,7 +115,7 @@ def test_student_who_joined_late_is_excused_from_all_missing_work(page, new_cont
     with page.expect_download() as download:
         staff.press("Download anyway")
     lines = download.value.path().read_text(encoding="utf-8-sig").splitlines()
-    assert [line.split(",")[-2] for line in lines[2:]] == ["EX", "9.00", "EX", "0"]
+    assert [line.split(",")[-2] for line in lines[2:]] == ["EX", "9.00", "1.00", "0"]
 
 
 def test_rare_settings_appear_only_where_they_are_in_use(page, term):

@@ -64,6 +64,7 @@ def test_the_dashboard_shows_and_exports_grades(
     page.get_by_label("Format").select_option(label="Moodle")
     page.get_by_text("Assignments, column names and maximums").click()
     page.get_by_label("Column name for").fill("Lecture 1")
+    page.get_by_label("Export without the gradebook").check()
     with page.expect_download(timeout=GRADING_MS) as started:
         staff.press("Download")
     assert started.value.suggested_filename.endswith("-with-names-moodle.csv")

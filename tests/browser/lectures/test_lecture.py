@@ -10,6 +10,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from app.common.data import data_folder
+from app.teaching.roster_files import people
 from tests.browser.class_states import ask
 from tests.browser.classes import (
     ASKS,
@@ -26,7 +27,7 @@ from tests.browser.classes import (
 from tests.browser.conftest import LIMIT_S, NewContext, Server
 from tests.browser.course_pages import StaffPage
 from tests.browser.lab import Lab
-from tests.grading.platforms import into_canvas, into_moodle
+from tests.grading.platforms import Canvas, Moodle
 from tools.environment import ROOT
 from tools.translations import extract
 
@@ -46,7 +47,7 @@ EXPORTED: Final = """Student,ID,SIS User ID,SIS Login ID,Section,Tuesday group (
 "Yilmaz, Emre",75,S5,emre,CS 101,
 """
 """A gradebook as exported by Canvas."""
-USERS: Final = {name: [f"S{number}"] for number, name in enumerate(("Amara", "Ben", "Chidi", "Dana", "Emre"), 1)}
+USERS: Final = ("Amara", "Ben", "Chidi", "Dana", "Emre")
 """Moodle's users and their ID numbers."""
 NOTE: Final = "Ask the class who told S4"
 EXPLANATION: Final = "it increments its term (currentTerm), votes for itself"
@@ -88,13 +89,13 @@ def grades(page: Page, folder: Path) -> tuple[dict[str, float], dict[str, float]
     """Return the grades that Moodle and Canvas would import."""
     page.get_by_role("link", name="Grades", exact=True).click()
     staff = StaffPage(page)
-    moodle = into_moodle(staff.export_with_notes("Moodle"), "ID number", USERS)
+    users = [people.Person(name, f"S{at}", canvas_id=str(70 + at)) for at, name in enumerate(USERS, 1)]
+    moodle, canvas = Moodle(users, {1: ("Lecture 3", 100)}), Canvas(users, {222: ("Tuesday group", 15)})
+    moodle.load(staff.export_with_notes("Moodle"))
     (folder / "exported.csv").write_text(EXPORTED, encoding="utf-8")
-    (canvas,) = into_canvas(staff.export_with_notes("Canvas", folder / "exported.csv"), EXPORTED).values()
-    return moodle, {USER_OF[number]: grade for number, grade in canvas.items()}
-
-
-USER_OF: Final = {str(number): name for number, name in enumerate(USERS, 71)}
+    canvas.load(staff.export_with_notes("Canvas", folder / "exported.csv"))
+    in_moodle, in_canvas = ({who.name: grade for (who, _), grade in each.grades.items()} for each in (moodle, canvas))
+    return in_moodle, in_canvas
 
 
 def homework(page: Page, new_context: NewContext, server: Server) -> None:

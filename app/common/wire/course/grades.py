@@ -80,9 +80,9 @@ class ProjectUpload(CourseRequest):
 class Export(CourseRequest):
     """A request for the gradebook as a file, with the named `assignments`, or else all that are not `left_out`.
 
-    `gradebook` is a Canvas export to fill in, and scores are scaled to its columns. `columns` has column names by
-    assignment ID; the default is the title. `maximums` has other maximums to scale to. Missing work is exported as 0 or
-    left blank. With `keep_higher`, a grade in the `gradebook` stays if the score would lower it.
+    `gradebook` is the platform's export, and scores are scaled to its columns. `columns` has column names by assignment
+    ID; the default is the title. `maximums` has other maximums to scale to. Missing work is exported as 0 or left out.
+    With `keep_higher`, no grade on the platform is lowered, which requires the `gradebook`.
 
     With `missing` as "all", work that is not due yet is 0 too. `lessons` limits lectures, by assignment ID, to one of
     their lessons. With `feedback`, Moodle's file has the points of each part beside every grade.
@@ -94,7 +94,7 @@ class Export(CourseRequest):
     missing: Literal["zero", "blank", "all"] = "zero"
     gradebook: str | None = None
     maximums: dict[str, Annotated[float, Field(gt=0, le=MAX_POINTS)]] = Field(default_factory=dict)
-    keep_higher: bool = False
+    keep_higher: bool = True
     lessons: dict[str, Line] = Field(default_factory=dict)
     feedback: bool = False
 

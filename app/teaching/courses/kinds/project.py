@@ -341,7 +341,8 @@ def _gradescope_records(
     course: Course, assignment: Assignment, text: str
 ) -> tuple[dict[str, list[ProjectRecord]], list[str]]:
     """Return the records for the scores by student, and the names that are not on the roster."""
-    scores, found = read_scores(text), dict[str, list[ProjectRecord]]()
+    scores = read_scores(text, needs_times=assignment.due is not None and assignment.penalty_per_day > 0)
+    found: dict[str, list[ProjectRecord]] = {}
     students = find_entries(course, [score.person for score in scores])
     for at, student in students.items():
         score = scores[at]

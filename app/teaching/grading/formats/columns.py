@@ -7,8 +7,8 @@ from dataclasses import dataclass, field, replace
 from typing import Final
 
 from app.teaching.grading.formats.tables import csv_text
-from app.teaching.grading.formats.telling import number
-from app.teaching.grading.sheet import Book
+from app.teaching.grading.formats.telling import number, result_says
+from app.teaching.grading.sheet import Book, Sheet
 from app.teaching.roster_files.people import Person
 
 EXCUSED: Final = "EX"
@@ -24,27 +24,41 @@ class Column:
     points: Mapping[str, float]
     comments: Mapping[str, str] = field(default_factory=dict)
     excused: Collection[str] = ()
-    feedback: Mapping[str, str] | None = None
+    feedback: Mapping[str, str] = field(default_factory=dict)
     """The explanation of each score, if it was asked for."""
     withheld: Collection[str] = ()
     """The students whose score is left out, because it is not final yet."""
+    maximum: float | None = None
+    """The points to scale the scores to."""
+
+    @property
+    def students(self) -> set[str]:
+        """The students whose cell isn't empty."""
+        return {*self.points, *self.excused}
 
     def possible_for(self, student: str | None) -> float:
         """Return the rounded maximum that counts in a student's total, or with None in the general one."""
         return 0 if student in self.excused or student in self.withheld else number(self.possible or 0)
 
-    def cell(self, student: str, excused: str = EXCUSED) -> float | str:
-        """Return a student's rounded points, the text for an `excused` student, or ""."""
+    def cell(self, student: str) -> float | str:
+        """Return a student's rounded points, EXCUSED, or ""."""
         if student in self.excused:
-            return excused
+            return EXCUSED
         return number(self.points[student]) if student in self.points else ""
 
-    def scaled(self, maximum: float | None) -> Column:
-        """Return the column with another maximum, or unchanged if either maximum is 0 or unknown."""
-        if not maximum or not self.possible or number(maximum) == number(self.possible):
+    def feedback_for(self, student: str) -> str:
+        """Return a student's comment and the explanation of their score."""
+        return " ".join(texts[student] for texts in (self.comments, self.feedback) if texts.get(student))
+
+    def scaled(self) -> Column:
+        """Return the column scaled to its `maximum`, or unchanged if that or `possible` is 0 or unknown."""
+        maximum, possible = self.maximum, self.possible
+        if not maximum or not possible or number(maximum) == number(possible):
             return self
-        factor = maximum / self.possible
-        return replace(self, possible=maximum, points={each: value * factor for each, value in self.points.items()})
+        points = {student: value * maximum / possible for student, value in self.points.items()}
+        says = f"The grade is scaled from {number(possible)} points to {number(maximum)}."
+        feedback = {student: f"{text} {says}" for student, text in self.feedback.items() if text}
+        return replace(self, possible=maximum, points=points, feedback=feedback)
 
     @property
     def possible_cell(self) -> float | str:
@@ -56,7 +70,23 @@ def column_of(book: Book, title: str | None) -> Column:
     """Return the scores for a single lesson. The column's default title is that of the lesson."""
     name = title or (book.sheets[0].assignment.title if book.sheets else "Orbital Raft")
     points = {sheet.student: sheet.score for sheet in book.sheets}
-    return Column(name, book.possible if book.sheets else None, points)
+    feedback = {sheet.student: _feedback(sheet) for sheet in book.sheets}
+    return Column(name, book.possible if book.sheets else None, points, feedback=feedback)
+
+
+def _feedback(sheet: Sheet) -> str:
+    told = []
+    for scenario, result in sheet.scenarios:
+        if result is None:
+            told.append(f"{scenario.title}: not handed in.")
+        elif result.verified:
+            told.append(f"{scenario.title}: {number(result.score)} of {number(result.possible)}.")
+        else:
+            told.append(f"{scenario.title}: {result_says(result)}")
+    if sheet.problems:
+        earned = number(sum(problem.earned for problem in sheet.problems))
+        told.append(f"Generated problems: {earned} of {number(sheet.assignment.problem_points)}.")
+    return " ".join(told)
 
 
 def spreadsheet(people: Mapping[str, Person], columns: Sequence[Column]) -> str:

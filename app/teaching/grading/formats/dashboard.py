@@ -17,7 +17,7 @@ from app.learning.judging.compile import assignment_of
 from app.learning.judging.results import Result
 from app.learning.judging.rubric import read_rubric
 from app.learning.lessons import Lesson
-from app.teaching.grading.formats.exports import export
+from app.teaching.grading.formats.exports import Destination, export
 from app.teaching.grading.formats.files import files_of
 from app.teaching.grading.formats.marks import sheet_marks
 from app.teaching.grading.formats.telling import number, result_says, revision_notes
@@ -38,8 +38,8 @@ MARKS: Final = "marks"
 class GradeRequest:
     """The options of a grade export request.
 
-    `points` overrides keys of the rubric. `lesson` is required if there are several. `gradebook` is a Canvas export to
-    fill in. `language` is that of the problems and warnings; files are always in English. `title` names the
+    `points` overrides keys of the rubric. `lesson` is required if there are several. `destination` describes the
+    platform. `language` is that of the problems and warnings; files are always in English. `title` names the
     gradebook column. The `absent` students never took part, and are graded as 0. In the form `REPORT`, all lessons
     together are scaled to `total`.
     """
@@ -48,7 +48,7 @@ class GradeRequest:
     names: bool = False
     lesson: str | None = None
     points: Mapping[str, Any] = field(default_factory=dict)
-    gradebook: str | None = None
+    destination: Destination = field(default_factory=Destination)
     language: str = ENGLISH_TAG
     title: str | None = None
     absent: Mapping[str, Person] = field(default_factory=dict)
@@ -92,7 +92,7 @@ def with_empty_sheets(book: Book, assigned: Mapping[str, GradedLesson], students
 
 
 def write(book: Book, naming: Naming, wanted: GradeRequest) -> Graded:
-    """Export the grades in the requested format. Raises ExportError and GradebookError."""
+    """Export the grades in the requested format. Raises ExportError."""
     words = load_languages().words(wanted.language)
     naming = replace(naming, roster={**naming.roster, **wanted.absent})
     if wanted.form == MARKS:
@@ -103,7 +103,7 @@ def write(book: Book, naming: Naming, wanted: GradeRequest) -> Graded:
         return Graded(zipped(files_of("html", book, naming)))
     if wanted.form == REPORT:
         return Graded(_report(book.sheets, naming, wanted).encode())
-    exported = export(wanted.form, book, naming, wanted.title, wanted.gradebook)
+    exported = export(wanted.form, book, naming, replace(wanted.destination, title=wanted.title))
     return Graded(exported.text.encode(), tuple(map(words, exported.notes)))
 
 

@@ -3,29 +3,23 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections import Counter
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
 from app.common.texts import Parts
-from app.teaching.grading.formats.canvas import (
-    Filled,
-    GradeConflict,
-    ambiguous_students,
-    canvas_csv,
-    canvas_table,
-    fill_columns,
-    fill_in,
-    is_excused,
-)
-from app.teaching.grading.formats.columns import Column, spreadsheet
+from app.teaching.grading.formats import canvas, moodle
+from app.teaching.grading.formats.columns import Column, column_of, spreadsheet
 from app.teaching.grading.formats.document import grades_document
-from app.teaching.grading.formats.moodle import (
-    MOODLE_MAX_POINTS,
-    exceeds_moodle,
-    is_in_moodle,
-    moodle_csv,
-    moodle_table,
+from app.teaching.grading.formats.export_texts import ExportError, ExportNotes, ExportTexts, quoted
+from app.teaching.grading.formats.platform_gradebook import (
+    ImportColumn,
+    ImportRow,
+    PlatformGradebook,
+    merge_rows,
+    rows_without_gradebook,
+    without_shared_identifiers,
 )
 from app.teaching.grading.formats.tables import items_csv, table_text, totals_csv
 from app.teaching.grading.formats.telling import number, revision_notes
@@ -33,14 +27,10 @@ from app.teaching.grading.formats.xapi import statements
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.sheet import Book
 from app.teaching.grading.texts import Grades
-from app.teaching.roster_files.people import Person
-from raft_core.phrase import Text
+from app.teaching.roster_files.people import Person, called, plain
 
-SINGLE_LESSON_FORMATS: Final = ("canvas-csv", "moodle-csv")
-
-
-class ExportError(ValueError):
-    """The grades cannot be exported in the requested format."""
+PLATFORMS: Final = {"canvas-csv": canvas.NAME, "moodle-csv": moodle.NAME}
+"""The learning platform of each format that has one. Such a file covers a single lesson."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -51,106 +41,128 @@ class Export:
     notes: tuple[str, ...] = ()
 
 
-def export(form: str, book: Book, naming: Naming, title: str | None = None, gradebook: str | None = None) -> Export:
-    """Export the grades of all students as one text.
+@dataclass(slots=True, frozen=True)
+class Destination:
+    """What is known about a learning platform: its exported `gradebook`, and a lesson's `title` and `maximum` there.
 
-    `title` is the assignment's name on the platform, and `gradebook` a Canvas export to fill in. Raises ExportError and
-    GradebookError.
+    With `keep_higher`, no grade there is lowered, which requires the gradebook.
     """
-    if form in SINGLE_LESSON_FORMATS and len({sheet.assignment.lesson for sheet in book.sheets}) > 1:
+
+    gradebook: str | None = None
+    title: str | None = None
+    maximum: float | None = None
+    keep_higher: bool = True
+
+
+def export(form: str, book: Book, naming: Naming, destination: Destination) -> Export:
+    """Export the grades of all students as one text. Raises ExportError."""
+    if form not in PLATFORMS:
+        write: dict[str, Callable[[Book, Naming], str]] = {
+            "table": table_text,
+            "json": lambda *grades: json.dumps(grades_document(*grades), indent=1, ensure_ascii=False) + "\n",
+            "csv": items_csv,
+            "totals-csv": totals_csv,
+            "xapi": statements,
+        }
+        return Export(write[form](book, naming))
+    if len({sheet.assignment.lesson for sheet in book.sheets}) > 1:
         raise ExportError(Parts.one_lesson_only(form))
-    # Warnings use real names, even if the grades use pseudonyms.
-    known = replace(naming, with_names=True)
-    if gradebook is not None:
-        filled = fill_in(gradebook, book, known, title)
-        return Export(filled.text, (*_filled_notes(filled, filled.missing), *revision_notes(book)))
-    people = {sheet.student: known.person(sheet.student) for sheet in book.sheets}
-    notes = _platform_notes(form, people, known)
-    if form == "moodle-csv" and exceeds_moodle(book.possible):
-        notes.append(Grades.moodle_maximum(possible=str(number(book.possible)), points=MOODLE_MAX_POINTS))
-    notes += revision_notes(book) if form in SINGLE_LESSON_FORMATS else []
-    write: dict[str, Callable[[], str]] = {
-        "table": lambda: table_text(book, naming),
-        "json": lambda: json.dumps(grades_document(book, naming), indent=1, ensure_ascii=False) + "\n",
-        "canvas-csv": lambda: canvas_csv(book, naming, title),
-        "moodle-csv": lambda: moodle_csv(book, naming, title),
-        "csv": lambda: items_csv(book, naming),
-        "totals-csv": lambda: totals_csv(book, naming),
-        "xapi": lambda: statements(book, naming),
-    }
-    return Export(write[form](), tuple(notes))
+    # A name in the traces may be an ID or a login, but only a gradebook can confirm that.
+    unlisted = called if destination.gradebook is not None else Person
+    people = {sheet.student: naming.roster.get(sheet.student) or unlisted(sheet.student) for sheet in book.sheets}
+    column = replace(column_of(book, destination.title), maximum=destination.maximum)
+    exported = export_columns(form, people, [column], destination)
+    return Export(exported.text, (*exported.notes, *revision_notes(book)))
 
 
 def export_columns(
-    form: str,
-    people: Mapping[str, Person],
-    columns: Sequence[Column],
-    gradebook: str | None = None,
-    *,
-    keep_higher: bool = False,
+    form: str, people: Mapping[str, Person], columns: Sequence[Column], destination: Destination
 ) -> Export:
-    """Export several assignments as `csv`, `canvas-csv` or `moodle-csv`. Raises ExportError and GradebookError."""
-    naming = Naming(with_names=True, roster=people)
-    if form == "canvas-csv" and gradebook is not None:
-        filled = fill_columns(gradebook, people, columns, keep_higher=keep_higher)
-        return Export(filled.text, tuple(_filled_notes(filled, map(naming.shown, filled.missing))))
-    notes = _platform_notes(form, people, naming)
-    write = {"csv": spreadsheet, "canvas-csv": canvas_table, "moodle-csv": moodle_table}[form]
-    return Export(write(people, columns), tuple(notes))
+    """Export several assignments as `csv`, `canvas-csv` or `moodle-csv`. Raises ExportError."""
+    notes: list[str] = []
+    if form not in PLATFORMS:
+        return Export(spreadsheet(people, [_scaled(each, notes) for each in columns]), tuple(notes))
+    platform = PLATFORMS[form]
+    gradebook = _read(form, destination.gradebook) if destination.gradebook is not None else None
+    if gradebook is None and destination.keep_higher:
+        raise ExportError(ExportTexts.no_gradebook(platform), "gradebook")
+    places = _find_places(platform, gradebook, columns, notes)
+    rows, first_notes = _find_rows(platform, gradebook, people, places, keep_higher=destination.keep_higher)
+    text = canvas.write(rows, places) if platform == canvas.NAME else moodle.write(rows, places, gradebook, notes)
+    return Export(text, (*first_notes, *notes))
 
 
-def _filled_notes(filled: Filled, missing: Iterable[str]) -> list[str]:
-    notes, names = _conflict_notes(filled.conflicts), list(missing)
-    if names:
-        notes.append(
-            (Grades.not_in_gradebook if len(names) == 1 else Grades.several_not_in_gradebook)("; ".join(names))
-        )
-    for title, nearest in filled.new_columns.items():
-        note = Grades.new_column(repr(title))
-        notes.append(Grades.both(first=note, second=Grades.did_you_mean(repr(nearest))) if nearest else note)
-    for title, (possible, maximum) in filled.maximums.items():
-        says = Grades.scaled_to_canvas if maximum else Grades.no_points_in_canvas
-        notes.append(says(title=title, possible=str(number(possible)), maximum=str(number(maximum))))
-    return notes
+def people_in(form: str, gradebook: str) -> list[Person]:
+    """Return the students in a platform's gradebook. Raises ExportError."""
+    return list(_read(form, gradebook).students.values())
 
 
-def _conflict_notes(conflicts: Iterable[GradeConflict]) -> list[str]:
-    """Return one warning for each column's excused students, and one for its higher grades."""
-    groups: dict[tuple[str, Text], list[str]] = {}
-    for each in conflicts:
-        if is_excused(each.existing):
-            says, entry = Grades.excused_in_canvas, each.name
+def _read(form: str, gradebook: str) -> PlatformGradebook:
+    return canvas.read(gradebook) if PLATFORMS[form] == canvas.NAME else moodle.read(gradebook)
+
+
+def _find_places(
+    platform: str, gradebook: PlatformGradebook | None, columns: Sequence[Column], notes: list[str]
+) -> list[ImportColumn]:
+    """Return the platform's column for each assignment that has scores, which are scaled to it."""
+    places = []
+    for each in columns:
+        # Moodle can't import an excuse.
+        column = each if platform == canvas.NAME else replace(each, excused=())
+        if not column.students:
+            notes.append(ExportNotes.empty_left_out(column.title))
+        elif gradebook is None:
+            is_too_large = platform == moodle.NAME and number(column.possible or 0) > moodle.MAX_POINTS
+            places.append(
+                ImportColumn(replace(column, maximum=column.maximum or (moodle.MAX_POINTS if is_too_large else None)))
+            )
+        elif platform == canvas.NAME:
+            places.append(canvas.place(gradebook, column, notes))
         else:
-            says = Grades.higher_kept if each.is_kept else Grades.higher_replaced
-            entry = f"{each.name} ({each.existing} → {each.score})"
-        groups.setdefault((each.title, says), []).append(entry)
-    return [says(title=title, names="; ".join(entries)) for (title, says), entries in groups.items()]
+            places.append(moodle.place(gradebook, column))
+    if not places:
+        raise ExportError(ExportTexts.no_scores())
+    titles = Counter(plain(each.column.title) for each in places)
+    if shared := [each.column.title for each in places if titles[plain(each.column.title)] > 1]:
+        raise ExportError(ExportTexts.same_column(shared[0]), "column")
+    if unscaled := [each.column.title for each in places if each.at is not None and not each.column.maximum]:
+        raise ExportError(ExportTexts.no_maximum(titles=quoted(unscaled), platform=platform), "maximum")
+    return [replace(each, column=_scaled(each.column, notes)) for each in places]
 
 
-def _platform_notes(form: str, people: Mapping[str, Person], naming: Naming) -> list[str]:
-    """Return warnings about the students whom a platform cannot find. Raises ExportError."""
-    if form == "canvas-csv":
-        return [Grades.namesake(naming.shown(student)) for student in ambiguous_students(people)]
-    if form != "moodle-csv":
-        return []
-    unknown = [student for student, person in people.items() if not is_in_moodle(person)]
-    if people and len(unknown) == len(people):
-        raise ExportError(Parts.unknown_to_moodle())
-    notes: list[str] = [Grades.not_in_moodle(naming.shown(student)) for student in unknown]
-    return notes + _identifier_notes({naming.shown(key): each for key, each in people.items() if key not in unknown})
+def _find_rows(
+    platform: str,
+    gradebook: PlatformGradebook | None,
+    people: Mapping[str, Person],
+    places: Sequence[ImportColumn],
+    *,
+    keep_higher: bool,
+) -> tuple[list[ImportRow], list[str]]:
+    """Return the rows that the platform can identify, and warnings about the scores that aren't in them."""
+    shown, notes = Naming(with_names=True, roster=people).shown, list[str]()
+    identifiable = canvas.identifiable if platform == canvas.NAME else moodle.identifiable
+    if gradebook is not None:
+        rows, notes, missing = merge_rows(platform, gradebook, people, places, keep_higher=keep_higher)
+        if missing:
+            says = Grades.not_in_gradebook if len(missing) == 1 else Grades.several_not_in_gradebook
+            notes.append(says("; ".join(map(shown, missing))))
+        scored = {row.student: row.person for row in rows}
+        known = identifiable(scored)
+        rows = [row for row in rows if row.student in known]
+    else:
+        students = {student for each in places for student in each.column.students}
+        scored = {key: person for key, person in without_shared_identifiers(people).items() if key in students}
+        if not (known := identifiable(scored)):
+            raise ExportError(ExportTexts.no_identifiers(platform), "identifiers")
+        rows = rows_without_gradebook(platform, known, [each.column for each in places])
+    if unknown := [shown(student) for student in scored if student not in known]:
+        notes.append(ExportNotes.unidentified(platform=platform, names="; ".join(unknown)))
+    return rows, notes
 
 
-def _identifier_notes(people: Mapping[str, Person]) -> list[str]:
-    """Return a warning for each of Moodle's identifier columns that is only partly filled."""
-    fields = {"Username": "login", "ID number": "id", "Email address": "email"}
-    lacking = {
-        column: [name for name, person in people.items() if not getattr(person, field)]
-        for column, field in fields.items()
-    }
-    complete = next((column for column, names in lacking.items() if not names), None)
-    advice = Grades.map_by(complete) if complete is not None else Grades.no_complete_identifier()
-    return [
-        Grades.both(first=Grades.lacks_identifier(column=column, names=", ".join(names)), second=advice)
-        for column, names in lacking.items()
-        if 0 < len(names) < len(people)
-    ]
+def _scaled(column: Column, notes: list[str]) -> Column:
+    scaled = column.scaled()
+    if scaled is not column:
+        possible, maximum = str(column.possible_cell), str(scaled.possible_cell)
+        notes.append(ExportNotes.scaled(title=column.title, possible=possible, maximum=maximum))
+    return scaled

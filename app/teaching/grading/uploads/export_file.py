@@ -8,12 +8,13 @@ from typing import Final, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from app.common.errors import RequestError, as_sentence, message_of
+from app.common.errors import as_sentence, message_of
 from app.common.languages import load_languages
+from app.common.wire.course.base import MAX_POINTS
 from app.common.wire.course.grades import ExportedFile
-from app.teaching.grading.formats.canvas import GradebookError, people_in
 from app.teaching.grading.formats.dashboard import zipped
-from app.teaching.grading.formats.exports import SINGLE_LESSON_FORMATS, ExportError, export
+from app.teaching.grading.formats.export_texts import ExportError
+from app.teaching.grading.formats.exports import PLATFORMS, Destination, export, people_in
 from app.teaching.grading.formats.files import ENDINGS, files_of
 from app.teaching.grading.naming import RosterError, read_roster
 from app.teaching.grading.submissions import ClassGrades
@@ -44,35 +45,34 @@ class ExportRequest(BaseModel):
     roster: str = ""
     gradebook: str | None = None
     assignment: str | None = Field(None, max_length=200)
+    maximum: float | None = Field(None, gt=0, le=MAX_POINTS)
+    keep_higher: bool = True
 
 
 def people_of(wanted: ExportRequest) -> tuple[Mapping[str, Person], list[Person]]:
     """Return the request's roster, and the students in its gradebook. Raises RequestError."""
-    gradebook = wanted.gradebook if wanted.form == "canvas-csv" else None
+    gradebook = wanted.gradebook if wanted.form in PLATFORMS else None
     try:
-        return read_roster(wanted.roster) if wanted.roster else {}, people_in(gradebook) if gradebook else []
-    except (RosterError, GradebookError) as error:
-        raise _refusal(error) from None
+        roster = read_roster(wanted.roster) if wanted.roster else {}
+        return roster, people_in(wanted.form, gradebook) if gradebook is not None else []
+    except (RosterError, ExportError) as error:
+        raise ExportError(message_of(error)).as_request_error("bad_export", "body") from None
 
 
 def file_of(found: ClassGrades, wanted: ExportRequest, language: str) -> ExportedFile:
     """Return the grades in the requested format. Raises RequestError."""
-    gradebook = wanted.gradebook if wanted.form == "canvas-csv" else None
+    destination = Destination(wanted.gradebook, wanted.assignment, wanted.maximum, wanted.keep_higher)
     try:
-        if wanted.form in SINGLE_LESSON_FORMATS and len({each.assignment.lesson for each in found.book.sheets}) > 1:
+        if wanted.form in PLATFORMS and len({each.assignment.lesson for each in found.book.sheets}) > 1:
             raise ExportError(UploadTexts.one_lesson())
         notes: Sequence[str] = ()
         if wanted.form in ENDINGS:
             content = zipped(files_of(wanted.form, found.book, found.naming))
         else:
-            exported = export(wanted.form, found.book, found.naming, wanted.assignment, gradebook or None)
+            exported = export(wanted.form, found.book, found.naming, destination)
             content, notes = exported.text.encode(), exported.notes
-    except (GradebookError, ExportError) as error:
-        raise _refusal(error) from None
+    except ExportError as error:
+        raise error.as_request_error("bad_export", "body") from None
     words = load_languages().words(language)
     name = f"orbital-raft-{FILE_NAMES[wanted.form]}"
     return {"name": name, "content": b64encode(content).decode(), "notes": [words(as_sentence(each)) for each in notes]}
-
-
-def _refusal(error: ValueError) -> RequestError:
-    return RequestError("bad_export", as_sentence(message_of(error)), where="body", status=422)

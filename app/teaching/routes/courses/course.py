@@ -8,7 +8,6 @@ from typing import Annotated, Final
 from fastapi import APIRouter, Query, Request
 from starlette.responses import JSONResponse
 
-from app.common.errors import RequestError, as_sentence, message_of
 from app.common.http.forwarded import signed_on_user
 from app.common.wire.course.base import CourseRequest
 from app.common.wire.course.grades import Export, ExportedFile
@@ -22,8 +21,7 @@ from app.teaching.courses.documents import staff_document
 from app.teaching.courses.export import export_gradebook
 from app.teaching.courses.time_zones import check_time_zone, set_time_zone
 from app.teaching.courses.versions import check_current
-from app.teaching.grading.formats.canvas import GradebookError
-from app.teaching.grading.formats.exports import ExportError
+from app.teaching.grading.formats.export_texts import ExportError
 from app.teaching.routes.courses.auth import CourseAuth, respond
 from app.teaching.routes.requests import MAX_TABLE_BYTES
 
@@ -130,8 +128,8 @@ def course_router(context: Context) -> APIRouter:
             await courses.gradebook(course).settle()
         try:
             exported = await export_gradebook(courses, course, body)
-        except (ExportError, GradebookError) as error:
-            raise RequestError("bad_grades", as_sentence(message_of(error)), where="form", status=422) from None
+        except ExportError as error:
+            raise error.as_request_error("bad_grades", "form") from None
         name = f"orbital-raft-course-with-names-{FILE_SUFFIXES[body.form]}.csv"
         notes = list(map(context.words(request), exported.notes))
         return respond(ExportedFile(name=name, content=b64encode(exported.text.encode()).decode(), notes=notes))

@@ -1,13 +1,45 @@
 // The downloads of an upload's grades, in the formats of `orbital-raft grade`.
 
 /** @import { ExportedFile } from "../../generated/grades.js" */
+/** @import { PlatformState } from "../shared/platform_fields.js" */
 
-import { ask, saveFile } from "../../api/client.js";
+import { ApiError, ask, saveFile } from "../../api/client.js";
 import { html } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { openDialog } from "../shared/dialog.js";
-import { checkbox, field } from "../shared/fields.js";
+import { checkbox, field, fieldId, fieldRow, numberIn } from "../shared/fields.js";
+import { FieldError } from "../shared/form.js";
+import { platformFields, platformOptions, PLATFORMS, SAFE_CHOICES } from "../shared/platform_fields.js";
 import { readTable, TABLE_TYPES } from "../shared/table_files.js";
+
+/** @typedef {PlatformState & {names: boolean, assignment: string, maximum: string, roster: File|null}} State */
+
+/**
+ * The field that supplies what a refused export needs.
+ * @type {Record<string, keyof State>}
+ */
+const NEEDED_FIELDS = { gradebook: "gradebook", identifiers: "roster", column: "assignment", maximum: "maximum" };
+
+/**
+ * @param {string} path
+ * @param {State} state
+ * @returns {Promise<ExportedFile>}
+ */
+async function fetchFile(path, state) {
+  try {
+    return await ask("POST", path, {
+      form: state.form,
+      names: state.names || state.form in PLATFORMS,
+      assignment: state.assignment.trim() || null,
+      maximum: numberIn(state.maximum),
+      roster: state.roster ? await readTable(state.roster) : "",
+      ...await platformOptions(state),
+    });
+  } catch (error) {
+    if (!(error instanceof ApiError && error.details.needs)) throw error;
+    throw new FieldError(fieldId(state, NEEDED_FIELDS[error.details.needs]), error.message);
+  }
+}
 
 /**
  * Download each student's total as a CSV file.
@@ -20,11 +52,11 @@ export const saveTotals = async (path) => saveFile(await ask("POST", path, { for
  * @param {string} path the route that exports, with its query
  */
 export function openExport(path) {
-  /** @type {{form: string, names: boolean, assignment: string, roster: File|null, gradebook: File|null}} */
-  const state = { form: "canvas-csv", names: true, assignment: "", roster: null, gradebook: null };
+  /** @type {State} */
+  const state = { form: "canvas-csv", names: true, assignment: "", maximum: "", roster: null, ...SAFE_CHOICES };
   /** @type {ExportedFile|null} */
   let withWarnings = null;
-  const isForPlatform = () => ["canvas-csv", "moodle-csv"].includes(state.form);
+  const isForPlatform = () => state.form in PLATFORMS;
   const { dialog, draw } = openDialog(t("Download the grades"), {
     fields: () => [
       field(t("Format"), state, "form", {
@@ -39,24 +71,27 @@ export function openExport(path) {
           xapi: "xAPI",
           table: t("A table as plain text"),
         },
-        onInput: () => state.form === "canvas-csv" || (state.gradebook = null),
+        onInput: () => Object.assign(state, SAFE_CHOICES),
       }),
-      state.form === "canvas-csv" &&
-      field(t("Gradebook exported from Canvas (recommended for Canvas)"), state, "gradebook", {
-        type: "file",
-        accept: TABLE_TYPES,
-        hint: t("With this file, the scores are scaled to match the Canvas column, and excused students stay excused."),
-      }),
-      field(state.form === "moodle-csv" ? t("Roster") : t("Roster (optional)"), state, "roster", {
+      platformFields(state),
+      field(t("Roster (optional)"), state, "roster", {
         type: "file",
         accept: TABLE_TYPES,
         hint: t("It adds the IDs or email addresses that a learning platform uses to match students."),
       }),
-      isForPlatform() &&
-      field(t("Name of the assignment on the platform"), state, "assignment", {
-        maxlength: 200,
-        hint: t("Defaults to the lesson's title."),
-      }),
+      isForPlatform() && fieldRow(
+        field(t("Name of the assignment on the platform"), state, "assignment", {
+          maxlength: 200,
+          hint: t("Defaults to the lesson's title."),
+        }),
+        field(t("Its maximum points there"), state, "maximum", {
+          type: "number",
+          min: 0.01,
+          hint: state.form === "canvas-csv"
+            ? t("Defaults to those in the gradebook.")
+            : t("Moodle doesn't export them."),
+        }),
+      ),
       !isForPlatform() && checkbox(t("Use names, not pseudonyms"), state, "names"),
       withWarnings &&
       html`
@@ -68,13 +103,7 @@ export function openExport(path) {
     ],
     submit: () => withWarnings ? t("Download anyway") : t("Download"),
     async onSubmit() {
-      const file = withWarnings ?? await ask("POST", path, {
-        form: state.form,
-        names: state.names || isForPlatform(),
-        assignment: state.assignment.trim() || null,
-        roster: state.roster ? await readTable(state.roster) : "",
-        gradebook: state.gradebook && await readTable(state.gradebook),
-      });
+      const file = withWarnings ?? await fetchFile(path, state);
       if (withWarnings || file.notes.length === 0) return saveFile(file);
       withWarnings = file;
       return false;

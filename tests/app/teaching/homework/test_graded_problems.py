@@ -39,8 +39,8 @@ class Homework:
     def scores(self):
         return scores(self.teacher, self.document)
 
-    def file(self, form):
-        return b64decode(grades(self.teacher, self.document, form)["content"])
+    def file(self, form, **more):
+        return b64decode(grades(self.teacher, self.document, form, **more)["content"])
 
 
 def first_answer(solver, respond, number=1):
@@ -160,7 +160,7 @@ def test_student_and_instructor_see_the_score_under_the_saved_weights(serve, key
     assert homework.teacher.ask("GET", f"{homework.path}/results")["students"][0]["points"] == points
 
     assert b",17,75" in homework.file("totals-csv")
-    (row,) = csv.DictReader(io.StringIO(homework.file("moodle-csv").decode("utf-8-sig")))
+    (row,) = csv.DictReader(io.StringIO(homework.file("moodle-csv", keep_higher=False).decode("utf-8-sig")))
     assert "Generated problems: 15 of 60." in row["Feedback comments"]
     with zipfile.ZipFile(io.BytesIO(homework.file("reports"))) as reports:
         assert b"1 correct of 1 answered; full points need 2." in reports.read("Ada.html")

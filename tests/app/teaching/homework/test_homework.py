@@ -44,7 +44,7 @@ def test_homework_is_started_submitted_and_graded(serve: Serve) -> None:
     assert rows["Ada Lovelace"]["taken"] == {SCENARIO: {"met": 1, "skipped": 0, "goals": 11}}
     assert (rows["Ben Stone"]["handed_in"], results["missing"]) == (None, ["Wei Wang"])
     assert scores(teacher, homework) == {"Ada Lovelace": 2, "Ben Stone": 0}
-    moodle = b64decode(grades(teacher, homework, "moodle-csv")["content"]).decode("utf-8-sig")
+    moodle = b64decode(grades(teacher, homework, "moodle-csv", keep_higher=False)["content"]).decode("utf-8-sig")
     points = {row["ID number"]: row["Week 3"] for row in DictReader(StringIO(moodle))}
     assert points == {"S1": "2", "S2": "0"}
     assert ben.refused("GET", f"/api/homework/{homework['homework']}/results") == (403, "instructor_only")

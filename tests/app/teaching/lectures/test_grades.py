@@ -60,7 +60,7 @@ def test_totals_include_every_student(serve: Serve) -> None:
 def test_export_errors_are_translated(serve: Serve) -> None:
     owner, _, _ = a_class(serve)
     for body, says in [
-        ({"form": "moodle-csv"}, "Moodle 无法识别其中任何一名学生"),
+        ({"form": "moodle-csv", "keep_higher": False}, "Moodle 无法识别其中任何一名学生"),
         ({"form": "canvas-csv", "gradebook": "a,b"}, "这不是 Canvas 成绩册"),
         ({"form": "canvas-csv", "gradebook": 'a,"b'}, "却没有闭合的"),
     ]:
@@ -71,15 +71,16 @@ def test_export_errors_are_translated(serve: Serve) -> None:
 @pytest.mark.slow
 def test_roster_enables_lms_exports(serve: Serve) -> None:
     owner, ben, _ = a_class(serve)
-    assert owner.refused("POST", f"{owner.path}/grades", {"form": "moodle-csv"}) == (422, "bad_grades")
+    refused = owner.ask("POST", f"{owner.path}/grades", {"form": "moodle-csv", "keep_higher": False}, 422)
+    assert (refused["code"], refused["needs"]) == ("bad_grades", "identifiers")
     listed = owner.ask("PUT", f"{owner.path}/list", {"text": LIST})
     assert (listed["students"], listed["unknown"], listed["members"]) == (3, [], [])
-    moodle = grades(owner, "moodle-csv")
+    moodle = grades(owner, "moodle-csv", keep_higher=False)
     assert moodle["name"].endswith("-with-names-moodle.csv")
     assert {row["ID number"]: row["Tuesday group"] for row in table(moodle)} == {"S1": "2", "S2": "0"}
     export = 'Student,ID,SIS User ID,SIS Login ID,Section\n"Stone, Ben",71,S1,ben,One\n"Hopper, Grace",72,S3,g,One\n'
     canvas = grades(owner, "canvas-csv", gradebook=export)
-    assert [row["Tuesday group"] for row in table(canvas)] == ["2", ""]
+    assert [(row["ID"], row["Tuesday group"]) for row in table(canvas)][1:] == [("71", "2")]
     assert any("Ada Lovelace is not in the gradebook" in note for note in canvas["notes"])
     totals = b64decode(grades(owner, "totals-csv")["content"])
     assert totals.startswith(b"student,id,login,email,lesson,points,possible\n")

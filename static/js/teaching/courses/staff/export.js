@@ -2,22 +2,26 @@
 
 /** @import { AssignmentSummary } from "../../../generated/assignments.js" */
 /** @import { ExportedFile } from "../../../generated/grades.js" */
+/** @import { PlatformState } from "../../shared/platform_fields.js" */
 
-import { saveFile } from "../../../api/client.js";
+import { ApiError, saveFile } from "../../../api/client.js";
 import { html } from "../../../page/html.js";
 import { shownPoints } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
 import { openDialog } from "../../shared/dialog.js";
 import { checkbox, control, field, fieldRow } from "../../shared/fields.js";
-import { readTable, TABLE_TYPES } from "../../shared/table_files.js";
+import { platformFields, platformOptions, SAFE_CHOICES } from "../../shared/platform_fields.js";
 import { hint } from "../../shared/templates.js";
 import { api, say } from "../page.js";
 
 /** @typedef {AssignmentSummary & {isChosen: boolean, name: string, maximum: string, lesson: string}} Column */
-/** @typedef {{form: string, missing: string, higher: string, gradebook: File|null, columns: Column[]}} State */
+/** @typedef {PlatformState & {missing: string, columns: Column[]}} State */
 
-/** @param {Column} column */
-function columnControls(column) {
+/**
+ * @param {Column} column
+ * @param {boolean} hasGradebook whether the maximum is the platform's, instead of the assignment's own by default
+ */
+function columnControls(column, hasGradebook) {
   const { title, possible, left_out, lesson, lessons } = column;
   const reasons = { not_begun: t("{title} (not started)", { title }), open_quiz: t("{title} (still open)", { title }) };
   return [
@@ -30,7 +34,7 @@ function columnControls(column) {
     control(column, "maximum", {
       type: "number",
       min: 0.01,
-      placeholder: lesson ? "" : shownPoints(possible),
+      placeholder: lesson || hasGradebook ? t("Max.") : shownPoints(possible),
       "aria-label": t("Maximum for {title}", { title }),
     }),
   ];
@@ -53,31 +57,22 @@ function exportFields(state) {
     fieldRow(
       field(t("Format"), state, "form", {
         choices: { csv: t("A spreadsheet"), "canvas-csv": t("Canvas"), "moodle-csv": t("Moodle") },
-        onInput: () => state.form === "canvas-csv" || (state.gradebook = null),
+        onInput: () => Object.assign(state, SAFE_CHOICES),
       }),
       field(t("Missing work"), state, "missing", {
-        choices: { zero: t("counts as 0"), all: t("counts as 0, even if not due"), blank: t("is left blank") },
+        choices: { zero: t("counts as 0"), all: t("counts as 0, even if not due"), blank: t("gets no score") },
       }),
     ),
     state.columns.map(lessonField),
-    state.form === "canvas-csv" &&
-    field(t("Gradebook exported from Canvas (recommended for Canvas)"), state, "gradebook", {
-      type: "file",
-      accept: TABLE_TYPES,
-      hint: t(
-        "With this file, scores are scaled to match the Canvas columns. Without it, enter each column's maximum below. In that case, the import also overwrites any grades and excused marks entered in Canvas.",
-      ),
-    }),
-    state.gradebook && field(t("A higher grade in Canvas"), state, "higher", {
-      choices: { keep: t("is kept"), replace: t("is replaced by the lower score") },
-      hint: t("They are listed here before the download. Excused students always stay excused."),
-    }),
+    platformFields(state),
     state.form === "moodle-csv" &&
-    hint(t("Moodle doesn't scale what it imports. If a grade item has a different maximum there, enter it below.")),
+    hint(t("Moodle doesn't scale what it imports, so enter each grade item's maximum below.")),
+    state.overwrite && !state.gradebook && state.form === "canvas-csv" &&
+    hint(t("Canvas doesn't scale what it imports, so enter each assignment's maximum below.")),
     html`
       <details>
         <summary>${t("Assignments, column names and maximums")}</summary>
-        <div class="export-columns">${state.columns.map(columnControls)}</div>
+        <div class="export-columns">${state.columns.map((each) => columnControls(each, Boolean(state.gradebook)))}</div>
       </details>
     `,
     n > 0 && hint(t("{n:assignment is|assignments are} left out.", { n })),
@@ -88,17 +83,17 @@ function exportFields(state) {
  * @param {State} state
  * @returns {Promise<ExportedFile>}
  */
-async function fetchFile({ form, missing, higher, gradebook, columns }) {
+async function fetchFile(state) {
+  const { form, missing, columns } = state;
   return api("POST", "/export", {
     form,
     missing,
     feedback: true,
     lessons: Object.fromEntries(columns.map(({ id, lesson }) => [id, lesson])),
-    keep_higher: higher === "keep",
     assignments: columns.filter(({ isChosen }) => isChosen).map(({ id }) => id),
     columns: Object.fromEntries(columns.map(({ id, name }) => [id, name])),
     maximums: Object.fromEntries(columns.filter(({ maximum }) => maximum).map(({ id, maximum }) => [id, +maximum])),
-    gradebook: gradebook && await readTable(gradebook),
+    ...await platformOptions(state),
   });
 }
 
@@ -109,7 +104,7 @@ const noteList = (notes) => html`<b>${t("Please check:")}</b><ul>${notes.map((no
 export function openExport(assignments) {
   const columns = assignments.map((each) => ({ ...each, isChosen: !each.left_out, name: "", maximum: "", lesson: "" }));
   /** @type {State} */
-  const state = { form: "csv", missing: "zero", higher: "keep", gradebook: null, columns };
+  const state = { form: "csv", missing: "zero", columns, ...SAFE_CHOICES };
   /** @type {string[]} */
   let notes = [];
   const { dialog, draw } = openDialog(t("Export the gradebook"), {
@@ -119,7 +114,11 @@ export function openExport(assignments) {
     ],
     submit: () => notes.length > 0 ? t("Download anyway") : t("Download"),
     async onSubmit() {
-      const file = await fetchFile(state);
+      const file = await fetchFile(state).catch((error) => {
+        const isAboutColumns = error instanceof ApiError && ["column", "maximum"].includes(error.details.needs);
+        if (isAboutColumns) dialog.querySelector("details")?.setAttribute("open", "");
+        throw error;
+      });
       if (file.notes.every((note) => notes.includes(note))) {
         saveFile(file);
         return say(t("{name} is saved. It contains names.", { name: file.name }));

@@ -20,7 +20,7 @@ from typing import Final
 
 import raft_core.earlier_names  # noqa: F401 - keeps old module paths importable
 
-ENGINE_VERSION: Final = "0.11.0"
+ENGINE_VERSION: Final = "0.12.0"
 """The release. Traces record it, and a release reads only the traces that have its own major version."""
 
 # Imported on first use, so that importing one submodule does not load the whole simulator.

@@ -9,6 +9,7 @@ import threading
 import weakref
 from collections.abc import Callable, Mapping, Sequence
 from pathlib import Path
+from time import monotonic
 from typing import Final
 
 from app.storage.batching import BatchingJournal, Change
@@ -18,7 +19,13 @@ from app.storage.store import COLUMNS, Row, Store, connect, journal_error, rows
 
 FILE: Final = "journal.sqlite"
 MAX_COMPACTED_BYTES: Final = 64 * 1024 * 1024
-"""The size of the largest journal that is compacted, because all writes wait meanwhile."""
+"""The size of the largest journal that is rebuilt immediately, because all writes wait meanwhile."""
+QUIET_S: Final = 300.0
+"""The time without writes after which a larger one is rebuilt. A pause in a lecture is shorter."""
+REST_S: Final = 3_600.0
+"""The minimum time between two rebuilds that nobody asked for. Rooms replace their records all the time."""
+MAX_DELAY_S: Final = 86_400.0
+"""The time after which a journal is rebuilt even if it is never quiet."""
 
 
 class SqliteJournal(BatchingJournal):
@@ -40,9 +47,16 @@ class SqliteJournal(BatchingJournal):
         for each in (connection, self._reader):
             weakref.finalize(self, each.close).atexit = False
         self._reading = threading.Lock()
-        self._is_untidy = False
-        self._needs_vacuum = False
+        # A crash can leave deleted records in the write-ahead log too.
+        self._is_untidy = True
+        with contextlib.suppress(JournalError):
+            self._is_untidy = not self._store.truncate_wal()
+        self._needs_vacuum = self._store.has_remains and self.size <= MAX_COMPACTED_BYTES
+        self._written_at = self._clean_at = monotonic()
+        self._rests_until = 0.0
         _report(self._log, self.repair)
+        if self._has_periodic_work():
+            self._start()
 
     @property
     def size(self) -> int:
@@ -90,8 +104,8 @@ class SqliteJournal(BatchingJournal):
             raise JournalError(f"The journal cannot be read: {error}.") from None
 
     async def compact(self) -> None:
-        """Rebuild the file. SQLite overwrites a deleted row, but not the copies that it left when it moved the row."""
-        self._needs_vacuum = self.size <= MAX_COMPACTED_BYTES
+        """Rebuild the file without the remains of deleted records: now, or if it is large, once it is quiet."""
+        self._needs_vacuum, self._rests_until, self._is_untidy = self.size <= MAX_COMPACTED_BYTES, 0, True
         await self.flush()
 
     def close(self) -> None:
@@ -102,9 +116,14 @@ class SqliteJournal(BatchingJournal):
         self._store.close()
 
     def _apply(self, changes: Sequence[Change]) -> None:
+        now = monotonic()
+        self._clean_at = self._clean_at if self._store.has_remains else now
         self._store.write(changes)
-        if self._needs_vacuum:
-            self._needs_vacuum, self._is_untidy = False, True
+        if any(dropped or records for dropped, records in changes):
+            self._written_at = now
+        may_begin = now - self._written_at >= QUIET_S or now - self._clean_at >= MAX_DELAY_S
+        if self._needs_vacuum or (self._store.has_remains and may_begin and now >= self._rests_until):
+            self._needs_vacuum, self._rests_until, self._is_untidy = False, now + REST_S, True
             try:
                 self._store.vacuum()
             except JournalError as error:
@@ -117,7 +136,7 @@ class SqliteJournal(BatchingJournal):
         self._store.probe()
 
     def _has_periodic_work(self) -> bool:
-        return self._is_untidy
+        return self._is_untidy or self._store.has_remains
 
 
 def back_up(source: Path, target: Path) -> int:

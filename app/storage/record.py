@@ -61,7 +61,7 @@ class Journal(Protocol):
         """Return the Unix time of the last write to each stream with this prefix."""
 
     async def compact(self) -> None:
-        """Remove what deleted records have left in unused space, if that is possible in a short time."""
+        """Remove what deleted records have left in unused space: now if that is quick, and otherwise when idle."""
 
     def forget(self, stream: str) -> asyncio.Future[None]:
         """Delete a stream and return a future for the result."""

@@ -6,7 +6,7 @@ Each row has a checksum and a sequence number within its stream, so that corrupt
 from __future__ import annotations
 
 import sqlite3
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from time import time
@@ -38,7 +38,9 @@ CREATE TABLE IF NOT EXISTS record (
     sum INTEGER NOT NULL,
     UNIQUE (stream, number)
 );
+CREATE TABLE IF NOT EXISTS rebuilt AS SELECT 1 AS is_clean WHERE NOT EXISTS (SELECT * FROM record);
 """
+"""The table `rebuilt` has a row if nothing was deleted since the file was created or rebuilt."""
 COLUMNS: Final = "id, stream, number, written, kind, data, sum"
 
 Statement = tuple[str, list[object]]
@@ -129,14 +131,19 @@ class Store:
         self._connection = connection
         found = connection.execute("SELECT stream, MAX(number) FROM record GROUP BY stream").fetchall()
         self._last: dict[str, int] = dict(found)
+        self.has_remains = connection.execute("SELECT * FROM rebuilt").fetchone() is None
+        """Whether deleted rows may have left copies. SQLite overwrites a row, but not where it was before it moved."""
 
-    def write(self, writes: Iterable[tuple[str | None, tuple[Encoded, ...]]]) -> None:
+    def write(self, writes: Sequence[tuple[str | None, tuple[Encoded, ...]]]) -> None:
         """Apply a batch of writes in one transaction.
 
         Each write is a pair: a stream to delete first, or None, and the records to append.
         """
         last: dict[str, int] = {}
         statements = list(self._statements(writes, last))
+        deletes = any(dropped is not None for dropped, _ in writes)
+        if deletes and not self.has_remains:
+            statements.append(("DELETE FROM rebuilt", []))
         # After each statement this thread must reacquire the GIL, which takes milliseconds on a busy server. So use few
         # statements, and skip BEGIN and COMMIT if there is only one.
         if len(statements) > 1:
@@ -148,6 +155,7 @@ class Store:
             if self._connection.in_transaction:
                 self._connection.execute("ROLLBACK")
             raise journal_error(error) from None
+        self.has_remains |= deletes
         for stream, number in last.items():
             if number < 0:
                 self._last.pop(stream, None)
@@ -187,8 +195,10 @@ class Store:
         """Rebuild the file without its unused space."""
         try:
             self._connection.execute("VACUUM")
+            self._connection.execute("INSERT INTO rebuilt SELECT 1 WHERE NOT EXISTS (SELECT * FROM rebuilt)")
         except sqlite3.Error as error:
             raise journal_error(error) from None
+        self.has_remains = False
 
     def truncate_wal(self) -> bool:
         """Truncate the write-ahead log to erase deleted data. Return False if a reader prevents it."""

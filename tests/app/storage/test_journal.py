@@ -384,6 +384,43 @@ def test_reader_does_not_block_writes_and_wal_is_truncated_afterwards(
     wait_until(lambda: log.stat().st_size == 0)
 
 
+def erase_and_leave_a_copy(journal: SqliteJournal) -> None:
+    """Erase a name, and leave it in unused space. SQLite does that only to some of the rows that it has moved."""
+    write(journal, record("course:a", 0, name="Ada Lovelace"), record("course:b", 0))
+    journal._store._connection.execute("PRAGMA secure_delete = OFF")
+    asyncio.run(journal.replace("course:a"))
+    assert has_name(journal)
+
+
+def has_name(journal: SqliteJournal) -> bool:
+    return any(b"Ada Lovelace" in file.read_bytes() for file in journal.path.parent.iterdir())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_large", [False, True])
+def test_erased_data_leaves_the_disk_although_the_server_stopped_before_the_rebuild(
+    open_journal: Open, monkeypatch: pytest.MonkeyPatch, is_large: bool
+) -> None:
+    monkeypatch.setattr("app.storage.batching.PROBE_S", 0.01)
+    monkeypatch.setattr("app.storage.journal.MAX_COMPACTED_BYTES", 0 if is_large else 1 << 30)
+    erase_and_leave_a_copy(open_journal())
+    journal = open_journal()
+    if is_large:
+        asyncio.run(journal.compact())
+        assert has_name(journal), "a rebuild would hold up the writes"
+        monkeypatch.setattr("app.storage.journal.QUIET_S", 0)
+    wait_until(lambda: not has_name(journal))
+    assert journal.read("course:b") == [record("course:b", 0)]
+    assert not open_journal()._store.has_remains
+
+
+def test_a_journal_that_is_never_quiet_is_rebuilt_too(open_journal: Open, monkeypatch: pytest.MonkeyPatch) -> None:
+    erase_and_leave_a_copy(journal := open_journal())
+    monkeypatch.setattr("app.storage.journal.MAX_DELAY_S", 0)
+    write(journal, record("room:a", 0))
+    assert not has_name(journal)
+
+
 @pytest.mark.skipif(os.name != "posix", reason="modes of files are those of POSIX")
 def test_journal_files_are_readable_only_by_their_owner(tmp_path: Path) -> None:
     before = os.umask(0o022)

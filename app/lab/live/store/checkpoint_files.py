@@ -39,8 +39,9 @@ class CheckpointFiles:
         return content if signature == self._signature(room, content) else None
 
     def forget(self, room: str) -> None:
-        """Delete a room's checkpoint, if it exists."""
+        """Delete a room's checkpoint, and any that a crash has left half written."""
         self._path(room).unlink(missing_ok=True)
+        self._path(room).with_suffix(".new").unlink(missing_ok=True)
 
     def _path(self, room: str) -> Path:
         if not _ROOM.fullmatch(room):

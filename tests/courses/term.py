@@ -101,6 +101,9 @@ class Term:
     def assign(self, kind, title=None, **more):
         weights = {"weights": TRACES_ONLY} if kind == "homework" else {}
         wanted = {"kind": kind, "title": title or kind.title(), "options": OPTIONS[kind], **weights, **more}
+        if kind == "project":
+            # Most tests get their points from reports, which is the quickest way.
+            wanted["options"] = {"trust_reports": True, **wanted["options"]}
         return self.owner.ask("POST", f"{self.path}/assignments", wanted, 201)
 
     def change(self, assignment, **changes):

@@ -11,8 +11,6 @@ from pathlib import Path
 import pytest
 
 from app.teaching.autograders.hand_ins import read_hand_ins
-from app.teaching.courses.plans import plan_document, read_plans
-from tests.catalogue import built_in_lessons
 from tests.courses.projects import STARTER, Project, needs_isolation
 from tests.courses.term import in_days, report
 from tests.own_raft.faults import WHOLE
@@ -76,10 +74,13 @@ def test_hand_in_has_no_score_until_it_is_tested_or_reports_are_trusted(project)
     assert project.grade(ada) == (25, False)
 
 
-def test_projects_of_plans_do_not_trust_reports():
-    plans = [plan_document(each, built_in_lessons()) for each in read_plans([Path("lessons")])]
-    projects = [each for plan in plans for each in plan["assignments"] if each["kind"] == "project"]
-    assert {each["options"]["trust_reports"] for each in projects} == {False}
+def test_a_new_project_does_not_trust_reports(term):
+    project = term.owner.ask("POST", f"{term.path}/assignments", {"kind": "project", "title": "Project"}, 201)
+    ada = term.join("Ada Lovelace")
+    assert ada.refused("POST", f"{term.mine(project)}/submission", {"text": report("talk")}) == (422, "no_program")
+    ada.ask("POST", f"{term.mine(project)}/submission", {"text": report("talk"), "source": STARTER})
+    assert (term.grade(ada, project)["status"], term.grade(ada, project)["points"]) == ("handed_in", None)
+    assert term.change(project, options={"trust_reports": None})["options"]["trust_reports"] is False
 
 
 def test_hand_in_without_a_program_is_refused_immediately(project):
@@ -91,7 +92,7 @@ def test_hand_in_without_a_program_is_refused_immediately(project):
     assert project.hand_in(ada, report("talk"), {"folder/my_raft.py": "code"})["warning"] == ""
 
 
-@pytest.mark.parametrize("trust_reports", [False, None])
+@pytest.mark.parametrize("trust_reports", [False, True])
 def test_earlier_hand_in_is_tested_when_the_later_one_fails(serve, trust_reports):
     project = Project(serve(), options={"stages": ["talk"], "trust_reports": trust_reports})
     ada = project.term.join("Ada Lovelace")

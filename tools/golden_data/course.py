@@ -117,7 +117,8 @@ class CourseRecorder:
 
     def set_projects(self) -> None:
         """Set a project with tested and untested hand-ins and an excuse, and one with scores from Gradescope."""
-        project = self._assign("project", "Project", {"stages": [stage.name for stage in STAGES[:2]]}, due=FUTURE)
+        options = {"stages": [stage.name for stage in STAGES[:2]], "trust_reports": True}
+        project = self._assign("project", "Project", options, due=FUTURE)
         checks = [{"name": name, "state": "passed", "says": ""} for name in checks_of(STAGES[0])]
         report = {"format": "orbital-raft-test", "version": 1, "stages": [{"name": STAGES[0].name, "checks": checks}]}
         self._recorder.post(STUDENTS[0], f"{self._mine(project)}/submission", text=json.dumps(report))

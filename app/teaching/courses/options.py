@@ -58,7 +58,7 @@ class ProblemSetOptions(CourseRequest):
 class ProjectOptions(CourseRequest):
     """The stages that count, by default all, and where the points come from.
 
-    Reports are trusted unless `trust_reports` is false, as it is by default in the pages and in plans.
+    Students' own reports earn nothing until their code has been tested, unless `trust_reports` is true.
     """
 
     stages: list[str] = []  # noqa: RUF012 - pydantic copies it

@@ -61,9 +61,6 @@ def read_plans(folders: Iterable[Path]) -> list[CoursePlan]:
 def plan_document(plan: CoursePlan, catalogue: Catalogue) -> dict[str, Any]:
     """Return a plan for the browser, with the expected hours of each assignment."""
     assignments = [each.model_dump() | {"hours": expected_hours(each, catalogue)} for each in plan.assignments]
-    for each in assignments:
-        if each["kind"] == "project":
-            each["options"].setdefault("trust_reports", False)
     return {"title": plan.title, "assignments": assignments}
 
 

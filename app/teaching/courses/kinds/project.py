@@ -86,6 +86,9 @@ class ProjectKind(Kind):
         check_weights(assignment.weights, ("total",))
         stages = [name for name in known if name in options.stages or not options.stages]
         assignment.options = options.model_dump(exclude_none=True) | {"stages": stages}
+        # Up to version 0.11.0, a project without this option trusted reports. Such a project keeps its points.
+        if previous is None or "trust_reports" in previous.options:
+            assignment.options.setdefault("trust_reports", False)
         if previous is not None and self._versions_of(course, previous):
             check_unchanged(assignment, previous, "source")
         # A project that an earlier version backdated keeps its points until its dates are changed again.

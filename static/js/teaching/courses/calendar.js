@@ -130,6 +130,5 @@ export function shift(entry, from, to, earliest = -Infinity) {
     const days = workdaysBetween(from, to);
     return addWorkdays(addDays(date, 7 * Math.trunc(days / 5)), days % 5);
   }
-  const filled = kind === "project" ? { trust_reports: false, ...options } : options;
-  return mapDates({ ...ASSIGNMENT_DEFAULTS, ...settings, kind, options: filled }, move);
+  return mapDates({ ...ASSIGNMENT_DEFAULTS, ...settings, kind, options }, move);
 }

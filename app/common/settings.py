@@ -133,8 +133,8 @@ class Settings(BaseModel):
         ge=1,
         le=36_500,
         description=(
-            f"days to keep courses, lectures and homework; the default is {GRADE_DAYS}, "
-            "unless you have changed class_days, whose value then applies"
+            f"days after which courses, lectures and homework are deleted; if unset, they're kept for {GRADE_DAYS} "
+            "days, or for class_days if you have changed that, and then until their grades are exported"
         ),
     )
     embed_origins: tuple[str, ...] = Field(

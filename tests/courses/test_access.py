@@ -103,6 +103,7 @@ ROUTES = {
     f"PATCH {C}": (STAFF, {"title": "Renamed"}),
     f"GET {C}/gradebook": (STAFF,),
     f"POST {C}/export": (STAFF, {"form": "csv"}),
+    f"POST {C}/allow-deletion": (OWNERS,),
     f"GET {C}/history": (STAFF,),
     f"GET {C}/link": (STAFF,),
     f"PUT {C}/roster": (STAFF, {"text": ""}),

@@ -28,6 +28,7 @@ from app.teaching.courses.records import (
     ChangeRecord,
     CourseChanged,
     CourseCreated,
+    DeletionAllowed,
     ExcuseRemoved,
     ExtensionGiven,
     LecturePresented,
@@ -163,6 +164,8 @@ class Course(EventSourced):
         self.students: dict[str, Student] = {}
         self.assignments: dict[str, Assignment] = {}
         self.history: list[LoggedChange] = []
+        self.deletion_allowed_at: int | None = None
+        """The time of the last `DeletionAllowed`, unless the history has a later change."""
         self.on_sign_out: Callable[[Staff | Student], None] = lambda _person: None
         """Called when a user's link and cookies become invalid."""
         self.known_as: dict[str, set[Person]] = {}
@@ -288,6 +291,8 @@ class Course(EventSourced):
             case TimeZoneSet():
                 changes = {"time_zone": record.time_zone}
                 self._remember(record, "course_changed", _update(self, changes), changes)
+            case DeletionAllowed():
+                self.deletion_allowed_at = record.at
             case StaffInvited():
                 self._invite(record)
             case StaffJoined():
@@ -374,6 +379,7 @@ class Course(EventSourced):
         effects = record.all_effects if isinstance(record, ScoresChange) else []
         values = dict(before or {}), dict(after or {})
         self.history.append(LoggedChange(record.at, record.by, action, student, *about, *values, effects))
+        self.deletion_allowed_at = None
 
     # The course
 

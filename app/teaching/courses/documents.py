@@ -39,6 +39,7 @@ class Documents:
             "ends": course.ends,
             "expires_at": expires_at,
             "expires_soon": self._now >= expires_at - WARNING_S and not course.preview_of,
+            "waits_for_owner": self._courses.waits_for_owner(course),
             "platform": course.platform,
             "preview_of": course.preview_of,
             "is_implicit": course.is_implicit,

@@ -85,6 +85,17 @@ async def export_gradebook(courses: Courses, course: Course, wanted: wire.Export
     return Export(exported.text, (*notes, *remarks))
 
 
+def has_all_scores(courses: Courses, course: Course, wanted: wire.Export) -> bool:
+    """Return whether an export includes every assignment in which somebody has a score."""
+    gradebook = courses.gradebook(course)
+    scored = [each for each in course.assignments.values() if gradebook.scores(each).points]
+    if any(wanted.lessons.values()):
+        return False
+    if wanted.assignments is None:
+        return all(gradebook.left_out(each) is None for each in scored)
+    return all(each.id in wanted.assignments for each in scored)
+
+
 def _names(course: Course, students: Iterable[str]) -> str:
     return ", ".join(course.label(course.students[each]) for each in students if each in course.students)
 

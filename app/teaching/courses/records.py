@@ -78,6 +78,10 @@ class TimeZoneSet(ChangeRecord, kind="time_zone_set"):
     time_zone: str
 
 
+class DeletionAllowed(TimedRecord, kind="deletion_allowed"):
+    """An owner has exported the gradebook as it is now, or has agreed that the course is deleted once it expires."""
+
+
 class StaffInvited(ChangeRecord, kind="invited"):
     """A staff member was added."""
 
@@ -265,6 +269,7 @@ CourseRecord = (
     CourseCreated
     | CourseChanged
     | TimeZoneSet
+    | DeletionAllowed
     | StaffInvited
     | StaffJoined
     | StaffChanged

@@ -34,7 +34,7 @@ from app.teaching.courses.kinds.lecture import LectureKind
 from app.teaching.courses.kinds.project import ProjectKind
 from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.record_fields import CourseSettings
-from app.teaching.courses.records import COURSE_STREAM, CourseChanged, CourseCreated
+from app.teaching.courses.records import COURSE_STREAM, CourseChanged, CourseCreated, DeletionAllowed
 from app.teaching.courses.storage import unknown_course
 from app.teaching.homework.registry import HomeworkRegistry
 from app.teaching.lectures.registry import LectureRegistry
@@ -49,6 +49,8 @@ TICK_S: Final = 5.0
 """The interval at which the dates of assignments are checked."""
 WARNING_S: Final = 60 * DAY_S
 """The time before a course's deletion from which its pages show a warning."""
+GRACE_S: Final = 7 * DAY_S
+"""The time for which an expired course is kept after an export, in case the file wasn't saved."""
 PREVIEW_S: Final = DAY_S
 """The time for which a student view is kept."""
 
@@ -155,8 +157,31 @@ class Courses:
                 await linking.link_members(owner, self.gradebook(owner.course), rematch)
 
     def expires_at(self, course: Course) -> int:
-        """Return when a course is deleted, with its lectures, homework and rooms."""
-        return course.created + PREVIEW_S if course.preview_of else self._retention.expires_at(course.last_day)
+        """Return when a course is deleted, with its lectures, homework and rooms, unless it `waits_for_owner`."""
+        if course.preview_of:
+            return course.created + PREVIEW_S
+        return max(self._retention.expires_at(course.last_day), (course.deletion_allowed_at or 0) + GRACE_S)
+
+    def waits_for_owner(self, course: Course) -> bool:
+        """Return whether a course outlasts its date, because no owner has exported its current grades or agreed."""
+        session, allowed_at = course.implicit_session, course.deletion_allowed_at
+        is_unused = session is not None and not (
+            course.students or any(each.graded for each in session.roster.members.values())
+        )
+        if self._retention.is_set_by_operator or course.preview_of or is_unused:
+            return False
+        if allowed_at is None:
+            return True
+        store = self.grades(course)
+        grades = (grade for each in course.assignments for grade in store.for_assignment(each).values())
+        times = [each.marks.submitted_at or 0 for each in grades]
+        times += [each.state.last_active_at for each in self.sessions(course)]
+        return any(allowed_at < at <= self.now() for at in times)
+
+    async def allow_deletion(self, course: Course) -> None:
+        """Let a course be deleted once it has expired, unless it changes first. Raises RequestError."""
+        if self.waits_for_owner(course):
+            await course.log.write(DeletionAllowed())
 
     async def create(
         self,
@@ -321,12 +346,15 @@ class Courses:
 
     def _has_expired(self, course: Course) -> bool:
         """Return whether a course must be deleted. A crash can leave an empty implicit one."""
-        if course.implicit_session is not None and course.assignments:
-            lecture = self.services.lectures.get(course.implicit_session.id)
-            # Finding the last activity reads every vote, which is too slow for each tick.
-            if self.now() < self._retention.expires_at(course.ends) or (lecture and len(lecture.subscribers)):
-                return False
-        return self.now() >= self.expires_at(course) or (course.is_implicit and not course.assignments)
+        if course.is_implicit and not course.assignments:
+            return True
+        # Finding the last activity reads every vote, which is too slow for each tick.
+        if not course.preview_of and (
+            self.now() < self._retention.expires_at(course.ends) or self.waits_for_owner(course)
+        ):
+            return False
+        lecture = self.services.lectures.get(course.implicit_session.id) if course.implicit_session else None
+        return self.now() >= self.expires_at(course) and not (lecture and len(lecture.subscribers))
 
     def _disconnect(self, course: Course, person: Staff | Student) -> None:
         for assignment in course.assignments.values():

@@ -19,6 +19,7 @@ from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.records import PersonalLinkIssued
+from app.teaching.courses.registry import WARNING_S
 from app.teaching.courses.staff import invite
 from app.teaching.courses.staff import mark_joined as mark_staff_joined
 from app.teaching.courses.texts import CourseErrors
@@ -95,6 +96,8 @@ class CourseAccess:
     ) -> None:
         """Set the cookie that identifies a student or staff member until the course is deleted."""
         seconds = self._courses.expires_at(course) - int(self._courses.now())
+        if self._courses.waits_for_owner(course):
+            seconds = max(seconds, 0) + WARNING_S
         token = tokens.issue(course, person, self._context.signer)
         set_cookie(request, response, cookie_name(course, type(person)), token, seconds, in_frames=in_frames)
 

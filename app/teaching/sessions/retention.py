@@ -11,8 +11,10 @@ class Retention:
 
     def __init__(self, settings: Settings) -> None:
         self.seconds = settings.grade_retention_days * DAY_S
+        self.is_set_by_operator = settings.grade_days is not None
+        """Whether work is deleted on its date even if nobody has exported the grades."""
         self.restored_at = restored_at(settings.data_dir)
 
     def expires_at(self, last_active: int) -> int:
-        """Return when work is deleted. Restoring a backup starts the period again."""
+        """Return when work expires. Restoring a backup starts the period again."""
         return max(last_active, self.restored_at) + self.seconds

@@ -40,6 +40,7 @@
 /**
  * A course. All its data is deleted at `expires_at`; `expires_soon` is true when pages should warn of that.
  *
+ * If it `waits_for_owner`, it's kept after that until an owner has exported its gradebook or agreed to the deletion.
  * `platform` is the name of the learning platform from which it opens, or "". If it is only a student view of an
  * assignment, `preview_of` is the ID of the real course. One that `is_implicit` was made for a single lecture or
  * homework, and is in no list. `time_zone` is the IANA name of the zone of its dates, or "" if it has none.
@@ -49,6 +50,7 @@
  * @property {number} ends
  * @property {number} expires_at
  * @property {boolean} expires_soon
+ * @property {boolean} waits_for_owner
  * @property {string} platform
  * @property {string} preview_of
  * @property {boolean} is_implicit
@@ -63,6 +65,7 @@
  * @property {number} ends
  * @property {number} expires_at
  * @property {boolean} expires_soon
+ * @property {boolean} waits_for_owner
  * @property {string} platform
  * @property {string} preview_of
  * @property {boolean} is_implicit
@@ -87,6 +90,7 @@
  * @property {number} ends
  * @property {number} expires_at
  * @property {boolean} expires_soon
+ * @property {boolean} waits_for_owner
  * @property {string} platform
  * @property {string} preview_of
  * @property {boolean} is_implicit

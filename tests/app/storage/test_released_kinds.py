@@ -34,6 +34,7 @@ IN_NO_FOLDER = {
     "lti forgotten": IN_MEMORY,
     "course erased": IN_MEMORY,
     "course login_erased": IN_MEMORY,
+    "course deletion_allowed": "No release has it yet.",
     "class listed": REPLACED,
     "homework listed": REPLACED,
     "homework serviced": BEFORE_COURSES,

@@ -16,6 +16,7 @@ from app.storage import SqliteJournal
 from app.storage.copy import BACKUP_NOTE, WORKING_COPY
 from tests.app.classmates import LESSON, SCENARIO, instructor, person
 from tests.app.homework import begin, enter, hand_in, scores, set_homework, work
+from tests.courses.term import Term
 
 SHIPPED = Path(__file__).parents[3] / "docs" / "operators" / "examples" / "orbital-raft.toml"
 
@@ -60,7 +61,7 @@ def test_graded_work_is_kept_for_a_year_unless_a_setting_was_changed(tmp_path):
 
 @pytest.mark.slow
 def test_graded_work_is_deleted_on_the_date_shown_and_not_before(serve, monkeypatch):
-    served = serve(keep_days=60)
+    served = serve(keep_days=60, grade_days=366)
     teacher = instructor(served)
     sandbox, identity = served.open_room()["room"], open_class(teacher)
     homework = set_homework(teacher)
@@ -92,6 +93,58 @@ def test_graded_work_is_deleted_on_the_date_shown_and_not_before(serve, monkeypa
     tidy_at(served, monkeypatch, homework_ends)
     for context in served.contexts:
         assert context.journal.streams("") == context.journal.streams("lesson:"), "only lessons are left"
+
+
+@pytest.mark.slow
+@pytest.mark.one_server(reason="reads the server's courses")
+@pytest.mark.parametrize("last_step", ["export", "allow-deletion"])
+def test_an_expired_course_waits_until_an_owner_has_exported_its_grades_or_agreed(serve, monkeypatch, last_step):
+    served = serve()
+    term, courses = Term.create(served), served.context.courses
+    first, second = term.assign("project", "First"), term.assign("project", "Second")
+    ada, assistant = term.join("Ada Lovelace"), term.invite()
+    now = time.time()
+
+    def export(who, **wanted):
+        who.ask("POST", f"{term.path}/export", {"form": "csv", **wanted})
+
+    def waits():
+        return term.owner.ask("GET", term.path)["waits_for_owner"]
+
+    term.upload(ada, first, "talk")
+    term.settle()
+    assert waits()
+    export(term.owner)
+    assert not waits()
+    monkeypatch.setattr(courses, "clock", lambda: now + DAY_S)
+    term.upload(ada, second, "talk")
+    term.settle()
+    assert waits(), "the export lacks later work"
+    export(term.owner)
+    term.owner.ask("PUT", f"{term.grade_path(first, ada)}/correction", {"points": 1})
+    assert waits(), "the export lacks a later correction"
+
+    later = term.owner.ask("GET", term.path)["expires_at"] + 900 * DAY_S
+    tidy_at(served, monkeypatch, later)
+    export(assistant)
+    export(term.owner, assignments=[first["id"]])
+    assert waits()
+    term.owner.ask("POST", f"{term.path}/{last_step}", {"form": "csv"} if last_step == "export" else {})
+    expires_at = term.owner.ask("GET", term.path)["expires_at"]
+    assert expires_at == later + 7 * DAY_S
+    tidy_at(served, monkeypatch, expires_at - 1)
+    assert courses.get(term.id) is not None
+    tidy_at(served, monkeypatch, expires_at)
+    assert served.context.journal.streams("course") == []
+
+
+@pytest.mark.one_server(reason="reads the server's courses")
+def test_expired_homework_outside_a_course_waits_too(serve, monkeypatch):
+    served = serve()
+    homework = set_homework(instructor(served))
+    begin(served, homework, "Ada")
+    tidy_at(served, monkeypatch, homework["expires_at"] + 900 * DAY_S)
+    assert len(served.context.homework.all) == 1
 
 
 @pytest.mark.one_server(reason="subscribes to the class directly")

@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 
 from tests.browser.classes import open_class
 
-NOTICE = re.compile(r"will be deleted on \w+ \d+, \d{4}, [A-Z]{3}\S*\.")
+NOTICE = re.compile(r"can be deleted from \w+ \d+, \d{4}, [A-Z]{3}\S*\.")
 
 
 def test_every_page_with_grades_shows_the_deletion_date(page, own_server):

@@ -61,6 +61,7 @@ class CourseChange(CourseRequest):
 class CourseSummary(TypedDict):
     """A course. All its data is deleted at `expires_at`; `expires_soon` is true when pages should warn of that.
 
+    If it `waits_for_owner`, it's kept after that until an owner has exported its gradebook or agreed to the deletion.
     `platform` is the name of the learning platform from which it opens, or "". If it is only a student view of an
     assignment, `preview_of` is the ID of the real course. One that `is_implicit` was made for a single lecture or
     homework, and is in no list. `time_zone` is the IANA name of the zone of its dates, or "" if it has none.
@@ -71,6 +72,7 @@ class CourseSummary(TypedDict):
     ends: int
     expires_at: int
     expires_soon: bool
+    waits_for_owner: bool
     platform: str
     preview_of: str
     is_implicit: bool

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from base64 import b64encode
+from contextlib import suppress
 from typing import Annotated, Final
 
 from fastapi import APIRouter, Query, Request
 from starlette.responses import JSONResponse
 
+from app.common.errors import RequestError
 from app.common.http.forwarded import signed_on_user
 from app.common.wire.course.base import CourseRequest
 from app.common.wire.course.grades import Export, ExportedFile
@@ -18,7 +20,7 @@ from app.teaching.courses import staff
 from app.teaching.courses.course import Course, Staff
 from app.teaching.courses.creation import create_course
 from app.teaching.courses.documents import staff_document
-from app.teaching.courses.export import export_gradebook
+from app.teaching.courses.export import export_gradebook, has_all_scores
 from app.teaching.courses.time_zones import check_time_zone, set_time_zone
 from app.teaching.courses.versions import check_current
 from app.teaching.grading.formats.export_texts import ExportError
@@ -122,7 +124,7 @@ def course_router(context: Context) -> APIRouter:
     async def export(request: Request, identity: str) -> JSONResponse:
         """Return the gradebook as a file for Canvas, Moodle or a spreadsheet."""
         body = await auth.body(request, Export, MAX_TABLE_BYTES)
-        course, _ = auth.staff(request, identity)
+        course, member = auth.staff(request, identity)
         if course.is_implicit:
             await auth.link_members(course)
             await courses.gradebook(course).settle()
@@ -130,9 +132,21 @@ def course_router(context: Context) -> APIRouter:
             exported = await export_gradebook(courses, course, body)
         except ExportError as error:
             raise error.as_request_error("bad_grades", "form") from None
+        if member.role == "owner" and has_all_scores(courses, course, body):
+            # A full disk must not prevent the export.
+            with suppress(RequestError):
+                await courses.allow_deletion(course)
         name = f"orbital-raft-course-with-names-{FILE_SUFFIXES[body.form]}.csv"
         notes = list(map(context.words(request), exported.notes))
         return respond(ExportedFile(name=name, content=b64encode(exported.text.encode()).decode(), notes=notes))
+
+    @router.post("/allow-deletion")
+    async def allow_deletion(request: Request, identity: str) -> JSONResponse:
+        """Agree that the course is deleted once it has expired."""
+        await auth.body(request, CourseRequest)
+        course, member = auth.owner(request, identity)
+        await courses.allow_deletion(course)
+        return _course(context, course, member)
 
     @router.get("/history")
     async def history(

@@ -16,7 +16,7 @@ function courseLink({ id, title, role, students, assignments, expires_at, expire
     t("{n:student|students}", { n: students }),
     t("{n:assignment|assignments}", { n: assignments }),
   ].join(" · ");
-  const deletion = expires_soon && t("Will be deleted on {date}", { date: shownDay(expires_at, time_zone) });
+  const deletion = expires_soon && t("Expires on {date}", { date: shownDay(expires_at, time_zone) });
   return html`
     <li>
       <a class="card" href="${at(`/courses/${id}${isStudent ? "/me" : ""}`)}">

@@ -6,9 +6,10 @@
 
 import { ApiError } from "../../../api/client.js";
 import { button, linkButton } from "../../../page/buttons.js";
-import { setTimeZone, shownDay } from "../../../words/dates.js";
+import { setTimeZone } from "../../../words/dates.js";
 import { at } from "../../../page/base.js";
 import { html, keyed, mount } from "../../../page/html.js";
+import { courseDeletion, deletionLabel } from "../../shared/retention.js";
 import { emptyPage, warning } from "../../shared/templates.js";
 import { STAFF_ROLES } from "../labels.js";
 import { t } from "../../../words/translate.js";
@@ -71,7 +72,7 @@ function courseHeader(course, current) {
   const facts = [
     you.name ? t("{name} ({role})", { name: you.name, role: STAFF_ROLES[you.role] }) : STAFF_ROLES[you.role],
     t("{n} of {all:student|students} joined", { n: count(joined), all: students }),
-    t("kept until {date}", { date: shownDay(expires_at) }),
+    deletionLabel(expires_at),
   ];
   const tabs = viewsOf(course).map((name) =>
     html`<a href="#${name}" aria-current="${name === current && "page"}">${VIEW_LABELS[name]}</a>`
@@ -89,7 +90,7 @@ function courseHeader(course, current) {
       ${course.is_implicit ? backButton(course) : !course.platform && button(t("Link for students"), showStudentLink)}
     </header>
     ${expires_soon && !course.is_implicit &&
-      warning(t("This course and its grades will be deleted on {date}.", { date: shownDay(expires_at) }), advice)}
+      warning(courseDeletion(course), advice)}
     ${requestStrips(course, refresh)}
     <nav class="course-tabs" aria-label="${t("Parts of the course")}">${tabs}</nav>
   `;

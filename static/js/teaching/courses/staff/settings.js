@@ -9,6 +9,7 @@ import { shownDay } from "../../../words/dates.js";
 import { confirmAction, openDialog } from "../../shared/dialog.js";
 import { checkbox, field } from "../../shared/fields.js";
 import { changedValues, createForm } from "../../shared/form.js";
+import { courseDeletion } from "../../shared/retention.js";
 import { at } from "../../../page/base.js";
 import { guard, html } from "../../../page/html.js";
 import { KIND_LABELS } from "../labels.js";
@@ -86,6 +87,12 @@ const deletionDialog = (title) => ({
   submit: t("Delete the course"),
 });
 
+const agreementDialog = () => ({
+  title: t("Delete the course once it has expired?"),
+  text: t("All work and grades will then be permanently deleted, even if nobody has exported them."),
+  submit: t("Agree to the deletion"),
+});
+
 /** @param {Context} context */
 export async function settingsView(context) {
   const { course, isOwner } = context;
@@ -93,6 +100,8 @@ export async function settingsView(context) {
   const movable = isOwner && await hasInstructorKey() ? await api("GET", "/movable") : [];
   const deleteCourse = () =>
     confirmAction(deletionDialog(course.title), () => api("DELETE"), () => location.replace(at("/courses")));
+  const allowDeletion = () =>
+    confirmAction(agreementDialog(), () => api("POST", "/allow-deletion", {}), context.refresh);
   const copying = section(
     "next-term",
     t("Teach it again"),
@@ -107,9 +116,14 @@ export async function settingsView(context) {
   );
   const retention = section(
     "retention",
-    t("This course and its grades will be deleted on {date}.", { date: shownDay(course.expires_at) }),
+    courseDeletion(course),
     t("This date is based on the course's last day. Export the gradebook before then."),
-    isOwner && button(t("Delete the course now"), deleteCourse),
+    isOwner && html`
+      <div class="course-actions">
+        ${course.waits_for_owner && button(t("Agree to the deletion"), allowDeletion)}
+        ${button(t("Delete the course now"), deleteCourse)}
+      </div>
+    `,
   );
   const form = guard(
     [course.version, isOwner],

@@ -5,11 +5,12 @@
 /** @import { Welcome } from "../../../generated/people.js" */
 
 import { button, linkButton } from "../../../page/buttons.js";
-import { lectureDate, setTimeZone, shownDay } from "../../../words/dates.js";
+import { lectureDate, setTimeZone } from "../../../words/dates.js";
 import { at } from "../../../page/base.js";
 import { html, keyed, repeat } from "../../../page/html.js";
 import { shownPoints } from "../../../words/numbers.js";
 import { t, tc } from "../../../words/translate.js";
+import { courseDeletion } from "../../shared/retention.js";
 import { warning } from "../../shared/templates.js";
 import { dateFacts, gradeCard, isUnfinished } from "../grade_card.js";
 import { api, coursePath, drawPage, follow, main, poll, reporting, say, showError, signInFromLink } from "../page.js";
@@ -107,7 +108,7 @@ const staffNotice = () =>
 function gradesPage(page) {
   const { course, grades, announced, shown_total: total, shown_possible: possible } = page;
   const inPhase = (/** @type {Grade["state"]} */ wanted) => grades.filter((grade) => phaseOf(grade) === wanted);
-  const deletion = t("This course and its grades will be deleted on {date}.", { date: shownDay(course.expires_at) });
+  const deletion = courseDeletion(course);
   const sum = html`
     <p class="course-total">
       <b class="num">${`${shownPoints(total)} / ${shownPoints(possible)}`}</b>

@@ -48,6 +48,15 @@ def private_cache(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
         yield
 
 
+@pytest.fixture(autouse=True, scope="session")
+def private_data_folder(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    """Keep `orbital-raft grade` from finding the user's signing key."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("XDG_DATA_HOME", str(tmp_path_factory.getbasetemp() / "share"))
+        patch.delenv("ORBITAL_DATA_DIR", raising=False)
+        yield
+
+
 def pytest_configure() -> None:
     """Tune the garbage collector for the collection of tests, and turn off the time limits of Hypothesis."""
     from hypothesis import HealthCheck, settings

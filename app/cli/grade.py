@@ -11,8 +11,9 @@ from typing import TYPE_CHECKING, Final
 from app.cli.argument_types import whole_number
 from app.cli.dask_option import add_dask_option, pool_of
 from app.cli.files import ExpandPatterns, FileError, print_error
+from app.cli.grade_choices import LAYOUTS, ChoiceNeededError, add_choice_options, ask_for, choices_of
 from app.cli.grade_outputs import add_output_options, check_output_options, gradebook_people, write_grades
-from app.cli.keys import add_key_options, key_advice, key_of
+from app.cli.keys import add_key_options, key_of, local_key
 from app.cli.progress import ProgressBar
 from app.cli.table_files import roster_in
 
@@ -22,8 +23,8 @@ if TYPE_CHECKING:
     from app.learning.judging.results import Result
     from app.learning.lessons import Catalogue, Lesson
     from app.learning.lessons.history import LessonHistory
+    from app.teaching.grading.choices import Choices
     from app.teaching.grading.lecture import LectureGrading
-    from app.teaching.grading.sheet import Book
     from app.teaching.grading.sources import Inventory, Source
     from app.teaching.grading.submissions import ClassGrades, Submissions
 
@@ -36,9 +37,10 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         "grade",
         help="score traces of a lesson",
         description=(
-            "Executes each trace again and scores every goal and question of its lesson by what happens. A trace that "
-            "is not verified scores nothing, and the result says why. Exit code 0: graded, 2: bad input; readable "
-            "files are still graded."
+            "Replays each trace, and scores its goals and questions and the student's answers to generated problems. "
+            "Signatures are checked with this computer's key, unless you give another. If it's unclear whose a file is "
+            "or what unverified work earns, the command writes nothing and names the option to add. Exit code 0: "
+            "graded, 2: bad input; readable files are still graded."
         ),
     )
     parser.add_argument(
@@ -46,14 +48,9 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     )
     parser.add_argument("--lesson", metavar="ID", help="grade traces of this lesson only (of any)")
     parser.add_argument(
-        "--scenarios", metavar="IDS", type=_names, help="count only these scenarios, separated by commas (all)"
+        "--from", dest="layout", choices=LAYOUTS, help="how the files are arranged (found from their names, if clear)"
     )
-    parser.add_argument(
-        "--problems",
-        metavar="PERCENT",
-        type=whole_number(0, 100),
-        help="the share of the points for the generated problems in saved work; homework gives them 80 (0)",
-    )
+    add_choice_options(parser)
     add_output_options(parser)
     add_lesson_options(parser)
     parser.add_argument(
@@ -82,6 +79,9 @@ def execute(chosen: argparse.Namespace) -> int:
         return _grade(chosen)
     except (FileError, SourceError, RosterError) as trouble:
         print_error(f"orbital-raft: {trouble}")
+    except ChoiceNeededError as needed:
+        print_error("orbital-raft: no grades were written.")
+        ask_for(*needed.args)
     except RubricError as error:
         print_error(f"orbital-raft: {chosen.rubric or 'the rubric of the lesson'}: {error}")
     return BAD_INPUT
@@ -89,27 +89,39 @@ def execute(chosen: argparse.Namespace) -> int:
 
 def _grade(chosen: argparse.Namespace) -> int:
     _check_options(chosen)
-    key = key_of(chosen)
+    key = key_of(chosen) or local_key()
     roster = roster_in(chosen.roster)
     gradebook = gradebook_people(chosen)
-    submissions = _replay(chosen, key)
-    grades = submissions.grades(key, roster, gradebook, with_names=chosen.names)
+    submissions = _find(chosen, key)
+    choices = choices_of(chosen, submissions.assignments)
+
+    def grade(found: Submissions) -> ClassGrades:
+        grades = found.grades(choices, key, roster, gradebook, with_names=chosen.names)
+        if needed := [each for each in grades.open_choices if each.prevents(chosen.form)]:
+            raise ChoiceNeededError(needed, found.handed_in)
+        return grades
+
+    if not chosen.tests:
+        # Ask before the replays, which take a minute for a large class.
+        grade(_read(submissions, key))
+        submissions = _replay(chosen, submissions, choices, key)
+    grades = grade(submissions)
     write_grades(chosen, grades, submissions.sources)
-    for warning in (*_warnings(chosen, grades), *_maximum_advice(chosen, submissions, grades.book)):
+    for warning in _warnings(chosen, grades):
         print_error(warning)
+    ask_for(grades.open_choices, submissions.handed_in)
     unreadable = [result for result in submissions.results if result.status == "unreadable"]
     for result in unreadable:
         print_error(f"{result.file} cannot be read: {result.reason}")
-    graded = any(result.verified or result.status == "not_verified" for result in submissions.results)
+    graded = any(result.verified or result.status == "not_verified" for result in grades.book.results)
     return 0 if (graded or submissions.lecture) and not unreadable else BAD_INPUT
 
 
-def _replay(chosen: argparse.Namespace, key: bytes | None) -> Submissions:
-    """Find the traces and replay them, or with --tests read the reports."""
-    from app.teaching.grading.judge import Grader
+def _find(chosen: argparse.Namespace, key: bytes | None) -> Submissions:
+    """Find the traces and their assignments. With --tests, also read the reports."""
     from app.teaching.grading.sources import take_inventory
     from app.teaching.grading.submissions import Submissions
-    from app.teaching.grading.work import grade_all, named_revisions
+    from app.teaching.grading.work import named_revisions
 
     inventory = take_inventory(chosen.traces)
     lecture = _lecture_in(inventory, chosen, key)
@@ -122,44 +134,36 @@ def _replay(chosen: argparse.Namespace, key: bytes | None) -> Submissions:
     # An export can have points for generated problems without having any trace.
     if not inventory.traces and lecture is None:
         raise FileError(f"no trace is in {', '.join(chosen.traces)}; traces end in .trace.jsonl")
-    _check_scenarios(chosen.scenarios, assignments)
-    if chosen.tests:
-        inventory.traces, results = _reports(inventory.traces, next(iter(assignments.values())))
-    else:
-        grader = Grader(assignments, key, chosen.lesson, detailed=chosen.form == "html")
-        with pool_of(chosen) as pool, ProgressBar("traces") as bar:
-            results = grade_all(grader, inventory.traces, pool.workers, bar.update, pool.executor)
-    submissions = Submissions(inventory, assignments, lecture, results)
-    submissions = submissions.only(chosen.scenarios) if chosen.scenarios else submissions
-    return _with_problems(chosen, submissions) if lecture is None else submissions
+    if not chosen.tests:
+        return Submissions(inventory, assignments, lecture)
+    inventory.traces, results = _reports(inventory.traces, next(iter(assignments.values())))
+    return Submissions(inventory, assignments, None, results)
 
 
-def _with_problems(chosen: argparse.Namespace, submissions: Submissions) -> Submissions:
-    """Judge the attempts at generated problems if --problems gives them points, or else mention that option."""
+def _read(submissions: Submissions, key: bytes | None) -> Submissions:
+    """Return the submissions with their signatures checked, but without any points."""
+    from app.teaching.grading.attempts import exercises_by_scenario, judge_file
+    from app.teaching.grading.judge import Grader
+    from app.teaching.grading.work import read_all
+
+    inventory, exercises = submissions.inventory, exercises_by_scenario(submissions.assignments)
+    attempts = {file: judge_file(exercises, key, file, only_signatures=True) for file in inventory.with_attempts}
+    return replace(submissions, results=read_all(Grader({}, key), inventory.traces), attempts=attempts)
+
+
+def _replay(chosen: argparse.Namespace, submissions: Submissions, choices: Choices, key: bytes | None) -> Submissions:
+    """Replay the traces, and judge the attempts at generated problems."""
     from app.teaching.grading.attempts import exercises_by_scenario, judge_files
+    from app.teaching.grading.judge import Grader
+    from app.teaching.grading.work import grade_all
 
-    files = submissions.inventory.with_attempts
-    if files and chosen.problems is None:
-        print_error(
-            "The answers to generated problems are not graded. To weigh them as in homework, add: --problems 80"
-        )
-    if not chosen.problems:
-        return submissions
-    if not files:
-        raise FileError("--problems: none of the files has answers to generated problems")
-    attempts = judge_files(exercises_by_scenario(submissions.assignments), files, chosen.workers)
-    return replace(submissions, attempts=attempts).with_problems(chosen.problems)
-
-
-def _check_scenarios(scenarios: Sequence[str] | None, assignments: Mapping[str, GradedLesson]) -> None:
-    """Raise FileError for an unknown scenario, before the traces take their time."""
-    from app.learning.judging.rubric import RubricError
-    from app.teaching.grading.submissions import restrict
-
-    try:
-        restrict(assignments, scenarios or ())
-    except RubricError as error:
-        raise FileError(f"--scenarios: {error}") from None
+    inventory, assignments = submissions.inventory, submissions.assignments
+    grader = Grader(assignments, key, chosen.lesson, detailed=chosen.form == "html", defers_signatures=True)
+    with pool_of(chosen) as pool, ProgressBar("traces") as bar:
+        results = grade_all(grader, inventory.traces, pool.workers, bar.update, pool.executor)
+    files = inventory.with_attempts if choices.problem_percent else []
+    attempts = judge_files(exercises_by_scenario(choices.apply(assignments)), key, files, chosen.workers)
+    return replace(submissions, results=results, attempts=attempts)
 
 
 def _warnings(chosen: argparse.Namespace, grades: ClassGrades) -> Iterator[str]:
@@ -175,27 +179,8 @@ def _warnings(chosen: argparse.Namespace, grades: ClassGrades) -> Iterator[str]:
     yield from grades.same_file_notes
     yield from grades.problem_notes
     yield from grades.ambiguity_notes
-    if any(len(each.bundles) > 1 for each in grades.owned.ambiguities):
-        yield "To join or separate students, give each a subfolder of their own, or use the page Grade traces."
-    if book.has_unchecked_signatures:
-        yield f"Signatures were not checked, so an edited answer or name would go unnoticed. {key_advice()}"
-
-
-def _maximum_advice(chosen: argparse.Namespace, submissions: Submissions, book: Book) -> Iterator[str]:
-    """Explain a maximum that includes scenarios which no student handed in, unless the instructor chose them."""
-    if chosen.tests or submissions.lecture is not None or not (handed_in := submissions.handed_in):
-        return
-    missing = {
-        name
-        for sheet in book.sheets
-        for scenario in sheet.assignment.scenarios
-        if not sheet.assignment.rubric.scenarios
-        and (name := f"{sheet.assignment.lesson}/{scenario.id}") not in handed_in
-    }
-    if missing:
-        count = f"{len(missing)} {'scenario' if len(missing) == 1 else 'scenarios'}"
-        ids = ",".join(name.partition("/")[2] for name in handed_in)
-        yield f"The maximum includes {count} that nobody handed in. To count only the others, add: --scenarios {ids}"
+    if grades.owned.sorting.ambiguities:
+        yield "To join or separate students, give each a folder of their own, or use the page Grade traces."
 
 
 def _lecture_in(inventory: Inventory, chosen: argparse.Namespace, key: bytes | None) -> LectureGrading | None:
@@ -203,8 +188,6 @@ def _lecture_in(inventory: Inventory, chosen: argparse.Namespace, key: bytes | N
     from app.teaching.grading.lecture import find_grading
     from app.teaching.grading.sources import SourceError
 
-    if any((chosen.tests, chosen.rubric, chosen.scenarios, chosen.revision, chosen.lessons_dir, chosen.lesson_points)):
-        return None
     try:
         lecture = find_grading(inventory, key)
     except SourceError as error:
@@ -212,9 +195,12 @@ def _lecture_in(inventory: Inventory, chosen: argparse.Namespace, key: bytes | N
         return None
     if lecture is None or not lecture.assignments:
         return None
-    if chosen.lesson is None:
-        return lecture
-    return lecture.only(chosen.lesson) if chosen.lesson in lecture.assignments else None
+    is_replaced = any((chosen.rubric, chosen.scenarios, chosen.revision, chosen.lessons_dir, chosen.lesson_points))
+    if chosen.tests or is_replaced or chosen.lesson not in (None, *lecture.assignments):
+        # An export has the points for problems only in its grading, and no answers to grade again.
+        chosen.problems = chosen.problems or 0
+        return None
+    return lecture if chosen.lesson is None else lecture.only(chosen.lesson)
 
 
 def stages_for(chosen: argparse.Namespace) -> Mapping[str, GradedLesson]:
@@ -318,7 +304,3 @@ def _check_options(chosen: argparse.Namespace) -> None:
     if chosen.tests and chosen.cluster is not None:
         raise FileError("--tests only reads reports, and doesn't need --cluster")
     check_output_options(chosen)
-
-
-def _names(text: str) -> list[str]:
-    return text.replace(",", " ").split()

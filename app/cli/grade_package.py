@@ -10,8 +10,10 @@ from typing import TYPE_CHECKING, Final
 
 from app.cli.files import FileError, check_writable, print_error
 from app.cli.grade import add_lesson_options, assignments_for
-from app.cli.keys import add_key_options, key_of
+from app.cli.grade_choices import add_choice_options, choices_of
+from app.cli.keys import add_key_options, key_of, local_folder
 from app.cli.table_files import roster_in
+from app.common import shell
 from app.teaching.autograders.toolchains import LANGUAGES, Toolchain
 
 if TYPE_CHECKING:
@@ -40,6 +42,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     )
     parser.add_argument("lesson", metavar="LESSON", nargs="?", help="id of the lesson")
     parser.add_argument("--out", metavar="PATH", help="where to (LESSON-autograder.zip)")
+    add_choice_options(parser)
     add_lesson_options(parser)
     parser.add_argument(
         "--roster", metavar="FILE", type=Path, help="CSV: participant,name,email; students must submit their own traces"
@@ -89,10 +92,26 @@ def _of_lesson(args: argparse.Namespace) -> tuple[GradedLesson, bytes, Sequence[
     """Build an autograder for a lesson's traces. Return the assignment, the archive and notes for the instructor."""
     from app.teaching.autograders.package import grade_package
 
-    assignment = assignments_for(args)[args.lesson]
-    key = key_of(args)
+    assignments, key = assignments_for(args), key_of(args)
+    assignment = choices_of(args, assignments).apply(assignments)[args.lesson]
+    _check_unsigned(assignment.rubric.unsigned, key)
     content = grade_package(assignment, key, roster_in(args.roster))
     return assignment, content, (NO_KEY if key is None else KEY_INSIDE, OWNERSHIP_NOTE)
+
+
+def _check_unsigned(percent: float | None, key: bytes | None) -> None:
+    """Raise FileError unless it is clear what unverified work earns, because an autograder can't ask later.
+
+    This computer's key goes into an archive only on request, since whoever has the archive can sign anything.
+    """
+    folder = local_folder()
+    key_option = f"--data-dir {shell.quote(str(folder))}" if folder is not None else "--data-dir or --key"
+    key_advice = f"To verify work, put the key of your students' server into the archive with {key_option}."
+    if percent is None:
+        says = "say what work earns that can't be verified: --unsigned PERCENT, from 0 to 100."
+        raise FileError(says if key is not None else f"{says} Without a key, that is all work. {key_advice}")
+    if key is None and (percent == 0 or (percent < 100 and folder is not None)):
+        raise FileError(f"without a key, all work would earn {percent:g}% of its points. {key_advice}")
 
 
 def _of_programs(args: argparse.Namespace) -> tuple[GradedLesson, bytes, Sequence[str]]:
@@ -107,6 +126,8 @@ def _of_programs(args: argparse.Namespace) -> tuple[GradedLesson, bytes, Sequenc
     run = args.run if args.run is not None else known.run
     if args.lesson is not None or args.key is not None or args.data_dir is not None or args.roster:
         raise FileError("--program takes no lesson, roster or key: student code runs beside what is in the archive")
+    if args.scenarios or args.problems is not None or args.unsigned is not None:
+        raise FileError("--program takes no --scenarios, --problems or --unsigned; choose its stages in a rubric")
     if not run:
         raise FileError("--program: use --language or --run to say how to start a server")
     assignment = assignment_of_stages(rubric_in(args.rubric) if args.rubric is not None else None)

@@ -7,7 +7,6 @@ import os
 from pathlib import Path
 
 from app.cli.files import FileError
-from app.common import shell
 
 
 def add_key_options(parser: argparse.ArgumentParser) -> None:
@@ -19,25 +18,29 @@ def add_key_options(parser: argparse.ArgumentParser) -> None:
 
 def key_of(args: argparse.Namespace) -> bytes | None:
     """Read the signing key, or return None if neither option was given. Raises FileError."""
-    from app.teaching.grading.signature import read_key
-
-    path: Path | None = args.key or args.data_dir
-    if path is None:
-        return None
-    try:
-        return read_key(path)
-    except OSError as error:
-        raise FileError(f"cannot read the key in {path}: {error.strerror or error}") from None
-    except ValueError as error:
-        raise FileError(str(error)) from None
+    return _read(args.key or args.data_dir)
 
 
-def key_advice() -> str:
-    """Return how to check signatures, with the data folder if this computer has one in the usual place."""
+def local_folder() -> Path | None:
+    """Return the data folder of this computer's server, if it has a signing key."""
     from app.common.settings import PREFIX, default_data_dir
     from app.teaching.grading.signature import KEY_FILE
 
     folder = Path(os.environ.get(f"{PREFIX}DATA_DIR") or default_data_dir())
-    if os.access(folder / KEY_FILE, os.R_OK):
-        return f"If this computer's server recorded the traces, add: --data-dir {shell.quote(str(folder))}"
-    return "Use --data-dir or --key to check who recorded what."
+    return folder if os.access(folder / KEY_FILE, os.R_OK) else None
+
+
+def local_key() -> bytes | None:
+    """Read the signing key of this computer's server, if there is one. Raises FileError."""
+    return _read(local_folder())
+
+
+def _read(path: Path | None) -> bytes | None:
+    from app.teaching.grading.signature import read_key
+
+    try:
+        return read_key(path) if path is not None else None
+    except OSError as error:
+        raise FileError(f"cannot read the key in {path}: {error.strerror or error}") from None
+    except ValueError as error:
+        raise FileError(str(error)) from None

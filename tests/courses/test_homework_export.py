@@ -27,7 +27,7 @@ def test_all_recordings_get_the_gradebooks_points(term, tmp_path, capsys, monkey
     Solver(ada, f"{path}/problems", keys).finish(right)
     # The archive has no traces yet, but the command must still grade the problems.
     (tmp_path / "problems.zip").write_bytes(term.owner.client.get(f"{path}/handed-in").content)
-    assert main(["grade", str(tmp_path / "problems.zip"), "--names", "--format", "totals-csv"]) == 0
+    assert main(["grade", str(tmp_path / "problems.zip"), "--unsigned=100", "--names", "--format", "totals-csv"]) == 0
     assert re.search(r"^Ada Lovelace,.*,80,100$", capsys.readouterr().out, re.MULTILINE)
     term.do_homework(ada, homework)
     term.do_homework(ben, homework)

@@ -260,7 +260,7 @@ def test_xapi_statements_are_complete_and_have_stable_ids(book: Book) -> None:
 
 
 @pytest.fixture
-def folder(tmp_path: Path) -> Path:
+def folder(tmp_path: Path, local_key: None) -> Path:
     for name in ("Ada", "Ben"):
         (tmp_path / f"{name}.trace.jsonl").write_bytes(signed(session(participant=name)))
     return tmp_path
@@ -271,14 +271,14 @@ def folder(tmp_path: Path) -> Path:
 def test_command_writes_each_format_to_stdout_or_a_file(
     folder: Path, form: str, capsys: pytest.CaptureFixture[str], tmp_path_factory: pytest.TempPathFactory
 ) -> None:
-    command = ["grade", str(folder), "--format", form, "--names", "--scenarios", "an-election"]
+    command = ["grade", str(folder), "--format", form, "--names", "--scenarios", "an-election", "--problems=0"]
     if form == "canvas-csv":
         gradebook = tmp_path_factory.mktemp("canvas") / "canvas.csv"
         gradebook.write_text("Student,ID,The Raft algorithm (1)\nPoints Possible,,15\nAda,1,\nBen,2,\n")
         command += ["--gradebook", str(gradebook)]
     assert main(command) == 0
     said = capsys.readouterr()
-    assert [line.partition(",")[0] for line in said.err.splitlines()] == ["Signatures were not checked"]
+    assert said.err == ""
     assert "Ada" in said.out
     out = folder / "grades.txt"
     assert main([*command, "--out", str(out)]) == 0
@@ -292,6 +292,10 @@ def test_command_warns_about_students_that_moodle_cannot_match(
     roster = folder / "roster.csv"
     roster.write_text("participant;name;id\nAda;Ada Lovelace;S100\n", encoding="utf-8-sig")
     command = ["grade", str(folder), "--format", "moodle-csv", "--lesson", LESSON, "--overwrite"]
+    assert main(command) == 2, "a platform would show only the scaled score"
+    said = capsys.readouterr()
+    assert (said.out, "--scenarios all" in said.err, "--problems 0" in said.err) == ("", True, True)
+    command += ["--scenarios=all", "--problems=0"]
     assert main([*command, "--roster", str(roster)]) == 0
     said = capsys.readouterr()
     assert [row["ID number"] for row in rows(said.out)] == ["S100"]

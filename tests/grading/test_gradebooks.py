@@ -89,6 +89,7 @@ def test_unknown_assignment_warns_and_suggests_the_closest_name(
     trace.write_bytes(signed(session(participant="Ada Lovelace")))
     export.write_text(gradebook(["Lovelace, Ada", "5001", "S100", "ada"]), encoding="utf-16")
     command = ["grade", str(trace), "--lesson", LESSON, "--format", "canvas-csv", "--gradebook", str(export)]
+    command += ["--scenarios=all", "--problems=0", "--unsigned=100"]
     assert main([*command, "--assignment", "The Raft algoritm"]) == 0
     said = capsys.readouterr()
     assert grades(said.out) == {"5001": "15"}

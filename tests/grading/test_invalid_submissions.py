@@ -143,14 +143,14 @@ def test_source_records_the_students_folder(tmp_path: Path) -> None:
     (tmp_path / "ben").mkdir()
     (tmp_path / "ben" / "x.trace.jsonl").write_bytes(b"{}")
     (source,) = find([str(tmp_path)])
-    assert (source.folder, source.stem) == ("ben", "x")
+    assert source.label == "ben/x.trace.jsonl"
 
 
 def test_internal_error_is_reported_and_other_traces_are_graded(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     def read(source: Source, most: int = 0) -> bytes:
-        if source.stem == "b":
+        if source.file_name == "b.jsonl":
             raise ZeroDivisionError("by zero")
         return signed(session())
 

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from app.teaching.grading.choices import Choices
 from app.teaching.grading.naming import Naming, Person, read_roster
 from app.teaching.grading.owners import Owned, owners_of
 from app.teaching.grading.sheet import book_of
@@ -26,17 +27,21 @@ def archive(path: Path, files: dict[str, bytes]) -> str:
 
 
 def students(
-    given: str, roster: dict[str, Person] | None = None, gradebook: tuple[Person, ...] = ()
+    given: str, roster: dict[str, Person] | None = None, gradebook: tuple[Person, ...] = (), **choices
 ) -> dict[str, float]:
     """Return each student's score by display name."""
-    owned, judge = owned_by(given, roster, gradebook), grader()
+    owned, judge = owned_by(given, roster, gradebook, **choices), grader()
     naming = Naming(with_names=True, roster={**(roster or {}), **owned.people})
     return {naming.shown(sheet.student): sheet.score for sheet in book_of(owned.traces, judge.assignments).sheets}
 
 
-def owned_by(given: str, roster: dict[str, Person] | None = None, gradebook: tuple[Person, ...] = ()) -> Owned:
+def owned_by(
+    given: str, roster: dict[str, Person] | None = None, gradebook: tuple[Person, ...] = (), **choices
+) -> Owned:
     inventory = take_inventory([given])
-    return owners_of(inventory, grade_all(grader(), inventory.traces, workers=1), roster or {}, gradebook)
+    return owners_of(
+        inventory, grade_all(grader(), inventory.traces, workers=1), roster or {}, gradebook, Choices(**choices)
+    )
 
 
 @pytest.mark.parametrize("top", ["", "class/", "Homework 3/class/"])
@@ -77,7 +82,7 @@ def test_canvas_files_are_attributed_by_user_id(tmp_path: Path) -> None:
         Person("Lovelace, Ada", "S100", "ada", canvas_id="5001"),
         Person("Wang, Wei", "5002", canvas_id="5003"),
     )
-    assert students(given, None, gradebook) == {"Lovelace, Ada": 34, "Wang, Wei": 19, "wangwei": 15}
+    assert students(given, None, gradebook) == {"Lovelace, Ada": 34, "Wang, Wei": 19, "wangwei (5002)": 15}
 
 
 def test_moodle_folders_are_attributed_by_name(tmp_path: Path) -> None:
@@ -179,7 +184,7 @@ def test_other_files_are_reported_and_renamed_traces_are_found(tmp_path: Path) -
     archive(tmp_path / "ben.zip", {"photo.png": b"\x89PNG", "__MACOSX/._photo.png": b"", "Thumbs.db": b""})
     inventory = take_inventory([str(tmp_path)])
     assert sorted(inventory.passed_over) == ["answers.docx", "ben.zip > photo.png"]
-    assert students(str(tmp_path)) == {"dora": 34}
+    assert students(str(tmp_path), layout="folders") == {"dora": 34}
 
 
 def test_signature_survives_conversion_to_utf_16(tmp_path: Path) -> None:

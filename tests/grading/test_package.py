@@ -21,7 +21,7 @@ from app.teaching.grading.judge import Grader
 from app.teaching.grading.naming import Person
 from app.teaching.grading.stages import assignment_of_stages
 from tests.catalogue import built_in_lessons
-from tests.grading.gradescope import Autograder
+from tests.grading.gradescope import METADATA, Autograder, run_together
 from tests.grading.sessions import KEY, LESSON, assignment, changed, session, signed
 
 NEW_IN_3_11 = {
@@ -194,15 +194,46 @@ def test_archive_has_the_gradescope_scripts_and_is_reproducible() -> None:
 @pytest.mark.slow
 def test_the_command_writes_the_archive(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     out = tmp_path / "autograder.zip"
-    assert main(["grade-package", LESSON, "--out", str(out)]) == 0
+    command = ["grade-package", LESSON, "--out", str(out)]
+    for options, says in (([], "--unsigned PERCENT"), (["--unsigned=0"], "without a key, all work would earn 0%")):
+        assert main([*command, *options]) == 2
+        assert says in capsys.readouterr().err
+    assert not out.exists()
+    assert main([*command, "--unsigned=100"]) == 0
     assert zipfile.is_zipfile(out)
     said = capsys.readouterr()
-    assert "The Raft algorithm, 141 points" in said.out
+    assert "The Raft algorithm, 705 points" in said.out
     assert "signatures will not be checked" in said.err
     assert "don't name their owner: they count for the student who hands them in" in said.err
     rubric = tmp_path / "rubric.yaml"
-    rubric.write_text("total: 10\n", encoding="utf-8")
-    assert main(["grade-package", LESSON, "--rubric", str(rubric), "--out", str(out)]) == 0
+    rubric.write_text("total: 10\nunsigned: 100\n", encoding="utf-8")
+    assert main([*command, "--rubric", str(rubric)]) == 0
     assert "The Raft algorithm, 10 points" in capsys.readouterr().out
     assert main(["grade-package", "gone", "--out", str(out)]) == 2
     assert main(["grade-package", LESSON, "--out", str(tmp_path / "no" / "a.zip")]) == 2
+
+
+@pytest.mark.slow
+def test_this_computers_key_goes_into_an_archive_only_on_request(tmp_path: Path, monkeypatch, capsys) -> None:
+    monkeypatch.setenv("ORBITAL_DATA_DIR", str(tmp_path))
+    (tmp_path / "signing.key").write_bytes(KEY)
+    assert main(["grade-package", LESSON, "--unsigned=50", "--out", str(tmp_path / "a.zip")]) == 2
+    assert f"--data-dir {tmp_path}" in capsys.readouterr().err
+
+
+@pytest.mark.slow
+def test_each_student_has_their_own_due_date(tmp_path: Path) -> None:
+    """The rubric's date is two days before the submission."""
+    package = grade_package(assignment().with_rubric(read_rubric({"due": "2025-11-16", "late_per_day": 25})), KEY)
+    dates = {"none": None, "earlier": "2025-11-01T00:00:00Z", "one day": "2025-11-17T23:59:00.000000+01:00"}
+    dates |= {"a week": "2025-11-23T23:59:00.000000-08:00", "unreadable": "11/23/2025"}
+    autograders = {}
+    for name, date in dates.items():
+        (tmp_path / name).mkdir()
+        autograders[name] = Autograder(tmp_path / name, package)
+        (autograders[name].submission / "a.jsonl").write_bytes(signed(session()))
+        metadata = METADATA | {"users": [{"name": "Ada", "sid": None, "assignment": {"due_date": date}}]}
+        (tmp_path / name / "submission_metadata.json").write_text(json.dumps(metadata), encoding="utf-8")
+    results = run_together(autograders)
+    assert [results[name]["score"] for name in dates] == [7.5, 7.5, 11.25, 15, 0]
+    assert "The autograder failed" in results["unreadable"]["output"]

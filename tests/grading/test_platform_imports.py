@@ -208,7 +208,7 @@ def test_command_names_each_option_that_it_needs_and_lowers_a_grade_only_if_aske
     (tmp_path / "gradebook.csv").write_text(platform.export(), encoding="utf-8")
     out = tmp_path / "out.csv"
     command = ["grade", str(tmp_path / "ben.jsonl"), f"--key={tmp_path / 'key'}", "--lesson", LESSON, "--workers=1"]
-    command += ["--format", platform.form, f"--out={out}"]
+    command += ["--scenarios=all", "--problems=0", "--format", platform.form, f"--out={out}"]
     steps = [("--gradebook", str(tmp_path / "gradebook.csv"))]
     steps += [("--assignment", "Lab"), ("--maximum", "10")] if model is Moodle else []
     if model is Canvas:

@@ -112,7 +112,7 @@ def test_rubric_is_read_from_yaml_or_json(tmp_path: Path, capsys: pytest.Capture
     good.write_text("scenarios: [an-election]\ntotal: 30\ndue: 2025-11-19 12:00:00\n", encoding="utf-8")
     bad.write_text("{", encoding="utf-8")
     assert rubric_in(good).total == 30
-    assert main(["grade", str(trace), "--lesson", LESSON, "--rubric", str(good)]) == 0
+    assert main(["grade", str(trace), "--lesson", LESSON, "--rubric", str(good), "--problems=0", "--unsigned=100"]) == 0
     assert "30  30" in capsys.readouterr().out
     assert main(["grade", str(trace), "--lesson", LESSON, "--rubric", str(bad)]) == 2
     assert "rubric.json: it cannot be read" in capsys.readouterr().err

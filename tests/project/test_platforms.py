@@ -211,7 +211,7 @@ def windows_stdout(monkeypatch):
 @pytest.mark.slow
 def test_redirected_grades_equal_those_in_a_file(tmp_path, monkeypatch):
     shutil.copytree(ROOT / "docs/instructors/example-traces/student-a", tmp_path / "traces" / "Łukasz")
-    grade = ["grade", str(tmp_path / "traces"), "--names", "--format", "csv"]
+    grade = ["grade", str(tmp_path / "traces"), "--names", "--from=folders", "--unsigned=100", "--format", "csv"]
     assert main([*grade, "--out", str(tmp_path / "grades.csv")]) == 0
     redirected = windows_stdout(monkeypatch)
     assert main(grade) == 0

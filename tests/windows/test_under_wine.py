@@ -102,7 +102,7 @@ def test_a_lesson_reacts_to_an_action(lab):
 
 def test_redirected_grades_of_a_pattern_equal_those_on_linux(clone):
     shutil.copytree(clone / "docs/instructors/example-traces/student-a", clone / "build/traces/Łukasz")
-    grade = ("grade", "--names", "--format", "csv")
+    grade = ("grade", "--names", "--from=folders", "--unsigned=100", "--format", "csv")
     grades = output_of(clone, COMMAND, *grade, "build/trace?")
     assert "Łukasz".encode() in grades
     assert grades == output_on_linux(clone, *grade, "build/traces")

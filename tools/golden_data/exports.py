@@ -40,7 +40,7 @@ def export_work(recorder: Recorder, lesson: str, folder: Path) -> Json:
         scores[name] = recorder.totals(path)
     with TemporaryDirectory() as temporary:
         out = f"{temporary}/autograder.zip"
-        subprocess.run([*COMMAND, "grade-package", lesson, "--out", out], check=True)
+        subprocess.run([*COMMAND, "grade-package", lesson, "--unsigned", "100", "--out", out], check=True)
         with ZipFile(out) as autograder:
             autograder.extract("assignment.json", folder)
     return scores
@@ -49,6 +49,7 @@ def export_work(recorder: Recorder, lesson: str, folder: Path) -> Json:
 def grade(folder: Path) -> Json:
     """Return what `orbital-raft grade` gives for the traces: the score and the possible score of each lesson."""
     command = [*COMMAND, "grade", str(folder / "traces"), "--data-dir", str(folder / "data")]
-    printed = subprocess.run([*command, "--format", "json", "--names"], check=True, capture_output=True).stdout
+    options = ["--from", "folders", "--problems", "0", "--format", "json", "--names"]
+    printed = subprocess.run([*command, *options], check=True, capture_output=True).stdout
     sheets = json.loads(printed)["students"]
     return {f"{each['student']} {each['lesson']}": [each["score"], each["possible"]] for each in sheets}

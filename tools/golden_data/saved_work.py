@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import subprocess
-import time
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final
@@ -40,29 +39,29 @@ def save_with_problems(recorder: Recorder, folder: Path) -> Json:
     for step in range(2):
         recorder.play_step(seat, step)
     challenge = recorder.context.rooms.find(seat["room"]).guide.scenario.challenge
-    attempts = [_attempt(recorder, challenge, is_right=is_right) for is_right in (False, True)]
+    first = _attempt(recorder, challenge, "", is_right=False)
+    attempts = [first, _attempt(recorder, challenge, first["signature"], is_right=True)]
     traces = recorder.get("", f"/api/rooms/{seat['room']}/work?key={seat['key']}")["traces"]
     saved = recorder.post("", "/api/saved-work", traces=traces, name=LONE_STUDENT, browser="b1", attempts=attempts)
     _write(saved, folder / "alone.html")
-    options = ["--scenarios", ELECTION, "--problems", "80", "--format", "json", "--data-dir", folder.parent / "data"]
-    printed = subprocess.run([*COMMAND, "grade", folder, *options], check=True, capture_output=True).stdout
+    options = ["--scenarios", ELECTION, "--format", "json", "--data-dir", str(folder.parent / "data")]
+    printed = subprocess.run([*COMMAND, "grade", str(folder), *options], check=True, capture_output=True).stdout
     [sheet] = json.loads(printed)["students"]
     return [sheet["score"], sheet["possible"]]
 
 
-def _attempt(recorder: Recorder, challenge: Json, *, is_right: bool) -> Json:
+def _attempt(recorder: Recorder, challenge: Json, previous: str, *, is_right: bool) -> Json:
     """Draw a problem and answer it. Return the attempt as a browser keeps it."""
     path, topic = f"/api/practice/{challenge.type}", f"&topic={challenge.topic}" if challenge.topic else ""
     shown = recorder.get("", f"{path}?level={challenge.level}{topic}")
-    key = {"type": challenge.type, "level": challenge.level, "seed": shown["seed"], "version": shown["version"]}
-    answers = []
-    for part, _ in solve(pose(ProblemKey(**key))):
+    key, answers, verdict = ProblemKey(challenge.type, challenge.level, shown["seed"]), [], {}
+    work = {"level": key.level, "seed": key.seed, "scenario": f"{ELECTION_LESSON}/{ELECTION}", "previous": previous}
+    for part, _ in solve(pose(key)):
         answers.append({"digest": shown["digest"], "response": respond(part, is_right=is_right)})
-        verdict = recorder.post("", f"{path}/answers", level=key["level"], seed=key["seed"], answers=answers)
+        verdict = recorder.post("", f"{path}/answers", answers=answers, **work)
         if not (shown := verdict["next_part"]):
             break
-    scenario = f"{ELECTION_LESSON}/{ELECTION}"
-    return {"scenario": scenario, "key": key, "answers": answers, "correct": is_right, "at_s": int(time.time())}
+    return verdict["attempt"]
 
 
 def work_in_course(recorder: Recorder, folder: Path) -> Json:
@@ -88,7 +87,7 @@ def work_in_course(recorder: Recorder, folder: Path) -> Json:
     for name in (a, b):
         recorder.play_step(recorder.post(name, f"{work}/room", scenario=ELECTION, anew=True)["seat"], 0)
         recorder.post(name, f"{work}/hand-in")
-    project = assign("project", {"stages": [STAGES[0].name]})
+    project = assign("project", {"stages": [STAGES[0].name], "trust_reports": True})
     recorder.post(a, f"{path}/me/assignments/{project['id']}/submission", text=_test_starter())
     return {
         "path": path,

@@ -22,6 +22,8 @@ class Report(Texts):
     all_matched = Text("The run was replayed from seed {seed}, and all {count} events matched.")
     signed = Text("Signed by the server.")
     signature_unchecked = Text("The signature wasn't checked.")
+    counts_partly = Text("It has no valid signature, so it counts for {percent} percent.")
+    unsigned_answers = Text("The server's signature doesn't cover all of these answers.")
     not_verified = Text("Not verified")
     counts_nothing = Text("It scores no points: {reason}.")
     would_have_scored = Text("If it were verified, it would score {points}.")

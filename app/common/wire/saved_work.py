@@ -9,7 +9,7 @@ class SavedScenario(TypedDict):
     """A scenario in the file, with the points that a grader gives it.
 
     `trace` is the index of its best trace. Unless it `is_signed`, another computer has made or changed some of its
-    traces, so a grader with this server's key refuses those.
+    traces or answers, so a grader with this server's key can't verify those.
     """
 
     id: str

@@ -59,6 +59,7 @@ class GradedStudent(TypedDict):
     is_late: bool
     points: float
     problems: float
+    has_unsigned_answers: bool
     scenarios: dict[str, ScenarioGrade]
 
 
@@ -97,20 +98,31 @@ class AmbiguousFiles(TypedDict):
     bundles: list[FileBundle]
 
 
+class OpenChoice(TypedDict):
+    """A parameter of the query that the instructor has yet to choose, and one reason for that."""
+
+    choice: Literal["layout", "unsigned", "scenarios", "problems"]
+    says: str
+
+
 class UploadGrades(TypedDict):
     """The grades of an upload. The questions with the most wrong answers come first.
 
-    `has_unsigned` says that the check of a signature has failed. An upload that `is_export` of a lecture or homework
-    says itself what counts. `problems` is the maximum for generated problems. If some
-    file `has_attempts` at those, they give `problem_percent` of the points.
+    The `layout` is only a suggestion if it's among the `open_choices`, and then there are no `students`. `has_unsigned`
+    says that some work can't be verified. An upload that `is_export` of a lecture or homework says itself what counts.
+    If a scenario that counts `has_problems`, those give `problem_percent` of the points, and `problems` at most.
+    `has_attempts` says that some file has answers to them.
     """
 
+    layout: Literal["canvas", "moodle", "gradescope", "folders", "files"] | None
+    open_choices: list[OpenChoice]
     scenarios: list[ScenarioColumn]
     students: list[GradedStudent]
     possible: float
     problems: float
     problem_percent: float
     has_attempts: bool
+    has_problems: bool
     questions: list[MissedQuestion]
     unused: list[UnusedFile]
     ambiguities: list[AmbiguousFiles]

@@ -138,7 +138,7 @@ class PageOrigin:
 
 @dataclass(slots=True, frozen=True)
 class SavedFile:
-    """A download embedded in the page: a branch as a `trace` or a `script`."""
+    """A download embedded in the page: a branch as a `trace` or a `script`, or another part of saved work."""
 
     branch: str
     format: str

@@ -3,7 +3,7 @@
 It is a small page that says what it contains. Its traces are embedded as those of an offline page are, so that the
 graders and autograders of earlier releases read them too. The name is outside the signed traces. It is only what the
 student has typed, and must not pass for the identity that a lecture or homework signs. The attempts at
-generated problems are a file of another format, which earlier graders skip.
+generated problems and the signature of the whole are files of other formats, which earlier graders skip.
 """
 
 from __future__ import annotations
@@ -22,12 +22,13 @@ from app.lab.live.replay import read
 from app.lab.offline.page import SavedFile, packed_files, standalone_page
 from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.combine import combine
+from app.learning.judging.file_signature import digest_of_work, sign_work
 from app.learning.judging.lesson_replay import TooLongError
 from app.learning.judging.matching import best_replay, possible_versions
 from app.learning.judging.results import Result
 from app.learning.judging.verdicts import answers_of, goals_of
 from app.learning.lessons import Lesson, Scenario
-from app.learning.practice.saved_attempts import SavedAttempt, write_attempts
+from app.learning.practice.saved_attempts import SavedAttempt, check_attempts, write_attempts
 from raft_core.trace.read import Trace
 
 MAX_STEPS: Final = 1_000_000
@@ -64,17 +65,19 @@ def save_work(
         raise RequestError("too_large", says, where="traces", legal=Legal.most_steps(f"{MAX_STEPS:,}"), status=413)
     replayed = [found for index, trace in enumerate(traces) if (found := _replay(assignment, index, trace))]
     titles = {each.id: each.title for each in lesson.scenarios}
+    checks = check_attempts(attempts, signer.key)
+    unsigned = {each.scenario for each, is_valid in zip(attempts, checks, strict=True) if not is_valid}
     scenarios = []
     for identity in dict.fromkeys([*titles, *(each.scenario.id for each in replayed)]):
         if own := [each for each in replayed if each.scenario.id == identity]:
-            is_ours = not signer.signs_traces or all(is_signed(texts[each.index], signer) for each in own)
+            are_signed = f"{lesson.id}/{identity}" not in unsigned and all(
+                is_signed(texts[each.index], signer) for each in own
+            )
+            is_ours = are_signed or not signer.signs_traces
             scenarios.append(_summarize(assignment, own, titles.get(identity, own[0].scenario.title), is_ours))
     if not scenarios:
         raise RequestError("no_work", Errors.no_work_of_lesson(lesson.title), where="traces", status=422)
-    files = [SavedFile(f"run-{at}", "trace", f"run-{at}.trace.jsonl", text) for at, text in enumerate(texts, 1)]
-    if attempts:
-        files.append(SavedFile("problems", "attempts", "attempts.json", write_attempts(attempts)))
-    recording = packed_files(files)
+    recording = pack_work(name, browser, texts, attempts, signer.key if signer.signs_traces else None)
     values = {
         "name": name,
         "browser": browser,
@@ -85,6 +88,20 @@ def save_work(
     }
     page = standalone_page("offline/saved_work.html", words, recording, **values)
     return SavedWork(lesson=lesson.id, title=lesson.title, scenarios=scenarios, page=page)
+
+
+def pack_work(
+    name: str, browser: str, traces: Sequence[str], attempts: Sequence[SavedAttempt], key: bytes | None
+) -> str:
+    """Return the recording of saved work. With a key, it has a signature of the whole file."""
+    files = [SavedFile(f"run-{at}", "trace", f"run-{at}.trace.jsonl", text) for at, text in enumerate(traces, 1)]
+    document = write_attempts(attempts) if attempts else ""
+    if document:
+        files.append(SavedFile("problems", "attempts", "attempts.json", document))
+    if key is not None:
+        digest = digest_of_work(name, browser, map(str.encode, traces), document.encode())
+        files.append(SavedFile("work", "signature", "signature.txt", sign_work(digest, key)))
+    return packed_files(files)
 
 
 def _replay(assignment: GradedLesson, index: int, trace: Trace) -> _Replayed | None:

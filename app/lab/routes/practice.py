@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterator, Mapping
 from contextlib import contextmanager
-from dataclasses import replace
+from dataclasses import asdict, replace
+from time import time
 from typing import Any, Final, TypeVar
 
 from fastapi import APIRouter, Request
@@ -14,13 +15,16 @@ from starlette.responses import HTMLResponse, JSONResponse
 from app.common.errors import RequestError
 from app.common.http.own_pages import check_origin
 from app.common.http.rate_limits import JobLimit, TokenBucket, address_of, too_many
+from app.common.security import Signer
 from app.common.templates import TranslatedTexts
 from app.lab.context import LabContext
 from app.lab.routes.bodies import parse_body
 from app.learning.handbook.load import handbook
 from app.learning.lessons import Catalogue
+from app.learning.practice.attempts import Attempt
 from app.learning.practice.documents import Document, translate
 from app.learning.practice.jobs import PartResponse
+from app.learning.practice.saved_attempts import SavedAttempt
 from app.learning.practice.service import Practice, check_key, check_type_name
 from app.learning.practice.syllabus import syllabus_document
 from app.learning.practice.texts import PathTexts, PracticeErrors
@@ -46,13 +50,18 @@ class AnswerBody(BaseModel):
 
 
 class PracticeSubmission(BaseModel):
-    """The answers to the parts of a problem so far, in order."""
+    """The answers to the parts of a problem so far, in order.
+
+    If they are part of a student's work on a `scenario`, `previous` is the signature of their last attempt there.
+    """
 
     model_config = ConfigDict(extra="forbid", strict=True)
 
     level: int
     seed: int
     answers: list[AnswerBody] = Field(max_length=MAX_PARTS)
+    scenario: str = Field("", max_length=400)
+    previous: str = Field("", max_length=64)
 
 
 def practice_router(context: LabContext) -> APIRouter:
@@ -109,16 +118,14 @@ def practice_router(context: LabContext) -> APIRouter:
 
     @router.post("/api/practice/{type_name}/answers")
     async def judge(request: Request, type_name: str) -> JSONResponse:
-        """Judge the answers to a problem, and return the verdict on the last one."""
+        """Judge the answers to a problem, and return the verdict on the last one, with any finished attempt."""
         check_origin(request, context.settings, PracticeErrors.foreign_origin)
         _check_rate(request, requests)
         check_type_name(type_name)
         body = await _parse_submission(request)
-        key = ProblemKey(type_name, body.level, body.seed)
-        answers = [PartResponse(each.digest, each.response) for each in body.answers]
         with admitted(request) as practice:
-            judged = await _in_any_version(key, lambda each: practice.judge(each, answers))
-        verdict = judged[-1].verdict
+            key = ProblemKey(type_name, body.level, body.seed)
+            verdict = await _in_any_version(key, lambda each: _judge(practice, each, body, context.signer))
         scenario = teaching_scenario(context.catalogue.spoken(context.words(request).tag), type_name, verdict)
         return respond(request, verdict | {"scenario": _in_handbook(scenario, type_name, context.words(request).tag)})
 
@@ -233,6 +240,17 @@ def _in_handbook(scenario: Document | None, type_name: str, tag: str) -> Documen
     # A scenario can teach several rules.
     page = max(pages, key=lambda page: (type_name in page.practice, page.scenarios[0] == scenario["id"]))
     return scenario | {"title": page.title, "path": f"/handbook/{page.id}"}
+
+
+async def _judge(practice: Practice, key: ProblemKey, body: PracticeSubmission, signer: Signer) -> Document:
+    """Return the verdict on the last answer. If that finishes a scenario's problem, add the signed attempt."""
+    answers = tuple(PartResponse(each.digest, each.response) for each in body.answers)
+    judged = await practice.judge(key, answers)
+    attempt = Attempt.from_judged_parts(key, judged, int(time()))
+    if not (body.scenario and attempt.finished):
+        return judged[-1].verdict
+    saved = SavedAttempt(body.scenario, key, answers, attempt.correct, attempt.at_s, body.previous)
+    return judged[-1].verdict | {"attempt": asdict(saved.signed(signer.key) if signer.signs_traces else saved)}
 
 
 async def _in_any_version(key: ProblemKey, job: Callable[[ProblemKey], Awaitable[T]]) -> T:

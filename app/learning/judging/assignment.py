@@ -40,7 +40,7 @@ class GradedLesson:
     """The graded scenarios of a lesson, in order, and their rubric.
 
     `others` are other revisions of the lesson whose traces are accepted too. The rubric applies to all of them.
-    `problem_points` is the maximum for generated problems, which autograders don't grade.
+    `problem_points` is the maximum for generated problems.
     """
 
     lesson: str
@@ -105,6 +105,12 @@ class GradedLesson:
     def with_unsigned(self, percent: float) -> GradedLesson:
         """Return a copy in which a trace that the server has not signed earns a percentage of its points."""
         return self._restricted(replace(self.rubric, unsigned=percent))
+
+    def with_extension(self, due_s: int | None) -> GradedLesson:
+        """Return a copy with a student's own due date, if that is later than the rubric's."""
+        if self.rubric.due_s is None or due_s is None:
+            return self
+        return replace(self, rubric=replace(self.rubric, due_s=max(self.rubric.due_s, due_s)))
 
     def _restricted(self, rubric: Rubric) -> GradedLesson:
         kept = [scenario for scenario in self.scenarios if not rubric.scenarios or scenario.id in rubric.scenarios]

@@ -214,6 +214,8 @@ class ProblemResult:
     earned_s: int = 0
     attempts: tuple[tuple[str, int, bool, str | None, int], ...] = ()
     """The type, level, correctness, misconception and time of each finished problem."""
+    is_unsigned: bool = False
+    """Whether the answers come from a file, and the server's signature doesn't cover all of them."""
 
     @property
     def state(self) -> str:

@@ -4,12 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from typing import Final, cast
+from typing import TYPE_CHECKING, Final, cast
 
 from app.learning.practice.documents import translate
 from app.learning.practice.jobs import JudgedPart
-from app.learning.practice.records import AttemptFields, KeyFields, PartFields
 from raft_core.practice import ProblemKey
+
+if TYPE_CHECKING:
+    from app.learning.practice.records import AttemptFields, KeyFields, PartFields
 
 VERSION: Final = 1
 _NOT_STORED: Final = ("demonstrations", "proof", "next_part")

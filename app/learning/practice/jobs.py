@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 from signal import SIGINT, default_int_handler, signal
 from threading import Timer
-from typing import Final, TypeVar, TypeVarTuple, Unpack
+from typing import Final, ParamSpec, TypeVar
 
 from app.learning.practice.documents import Document, hints_document, part_document, verdict_document, without_runs
 from raft_core.phrase import Text, Texts
@@ -18,7 +18,7 @@ from raft_core.practice.fields import parse_response
 from raft_core.practice.proofs import all_proofs
 
 T = TypeVar("T")
-Ts = TypeVarTuple("Ts")
+P = ParamSpec("P")
 
 CACHED_PROBLEMS: Final = 64
 """Problems per worker. Each holds its runs of the simulator. One that is not cached is generated again."""
@@ -57,14 +57,14 @@ class JudgedPart:
     verdict: Document
 
 
-def run_within(timeout_s: float, job: Callable[[Unpack[Ts]], T], *args: *Ts) -> T:
+def run_within(timeout_s: float, job: Callable[P, T], *args: P.args, **options: P.kwargs) -> T:
     """Run a job in the main thread. Raises TimeoutError if it takes too long, and leaves the worker usable."""
     # A server that was started in the background ignores SIGINT, and its workers inherit that.
     signal(SIGINT, default_int_handler)
     timer = Timer(timeout_s, interrupt_main)
     try:
         timer.start()
-        return job(*args)
+        return job(*args, **options)
     except KeyboardInterrupt:
         # The interrupt may have left a cached problem half changed.
         _pose.cache_clear()

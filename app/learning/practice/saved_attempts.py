@@ -1,44 +1,79 @@
-"""The attempts at generated problems that a browser keeps, and that saved work includes."""
+"""The attempts at generated problems that a browser keeps and saved work includes, and their signatures.
+
+The server signs an attempt as it judges it. Each attempt names the signature of the one before it in its scenario, so
+one that is removed or edited leaves the later ones unsigned. This module needs only the standard library.
+"""
 
 from __future__ import annotations
 
+import hmac
 import json
 from collections.abc import Sequence
+from dataclasses import asdict, dataclass, replace
 from typing import Any, Final
 
-from pydantic import BaseModel, Field
+from app.learning.practice.jobs import PartResponse
+from raft_core.practice import ProblemKey
 
 FORMAT: Final = "orbital-raft-attempts"
 VERSION: Final = 1
-MAX_PARTS: Final = 32
 
 
-class SavedKey(BaseModel):
-    """The fields of a `ProblemKey`."""
+@dataclass(frozen=True)
+class SavedAttempt:
+    """A finished attempt at the problem of a scenario, which is named LESSON/SCENARIO. Graders ignore `correct`.
 
-    type: str = Field(max_length=100)
-    level: int
-    seed: int
-    version: int
+    `previous` is empty in a scenario's first attempt. The static site and version 0.11.0 give no `signature`.
+    """
 
-
-class SavedAnswer(BaseModel):
-    """The response to one part of a problem, and that part's digest."""
-
-    digest: str = Field(max_length=200)
-    response: Any
-
-
-class SavedAttempt(BaseModel):
-    """A finished attempt at the problem of a scenario, which is named LESSON/SCENARIO. Graders ignore `correct`."""
-
-    scenario: str = Field(max_length=400)
-    key: SavedKey
-    answers: list[SavedAnswer] = Field(max_length=MAX_PARTS)
+    scenario: str
+    key: ProblemKey
+    answers: tuple[PartResponse, ...]
     correct: bool
-    at_s: int = Field(ge=0, lt=2**32)
+    at_s: int
+    previous: str = ""
+    signature: str = ""
+
+    def signed(self, key: bytes) -> SavedAttempt:
+        """Return the attempt with a signature of all its other fields."""
+        # The prefix keeps this use of the signing key apart from the others.
+        message = b"attempt\n" + json.dumps(asdict(replace(self, signature="")), sort_keys=True).encode()
+        return replace(self, signature=hmac.new(key, message, "sha256").hexdigest())
+
+
+def check_attempts(attempts: Sequence[SavedAttempt], key: bytes) -> list[bool]:
+    """Return for each attempt whether it has the right signature, and so do the attempts before it."""
+    valid, found = {""}, []
+    for each in attempts:
+        is_right = hmac.compare_digest(each.signed(key).signature.encode(), each.signature.encode(errors="replace"))
+        found.append(is_right and each.previous in valid)
+        if found[-1]:
+            valid.add(each.signature)
+    return found
 
 
 def write_attempts(attempts: Sequence[SavedAttempt]) -> str:
     """Return the JSON document with some attempts."""
-    return json.dumps({"format": FORMAT, "version": VERSION, "attempts": [each.model_dump() for each in attempts]})
+    return json.dumps({"format": FORMAT, "version": VERSION, "attempts": list(map(asdict, attempts))})
+
+
+def read_attempts(content: bytes) -> list[SavedAttempt]:
+    """Return the attempts in a JSON document, or none if it is invalid."""
+    try:
+        document = json.loads(content)
+        if (document["format"], document["version"]) == (FORMAT, VERSION):
+            return list(map(_read_attempt, document["attempts"]))
+    except (ValueError, KeyError, TypeError, RecursionError):
+        pass
+    return []
+
+
+def _read_attempt(fields: dict[str, Any]) -> SavedAttempt:
+    answers = tuple(PartResponse(**each) for each in fields["answers"])
+    attempt = SavedAttempt(**fields | {"key": ProblemKey(**fields["key"]), "answers": answers})
+    key = attempt.key
+    texts = attempt.scenario, attempt.previous, attempt.signature, key.type
+    numbers = attempt.at_s, key.level, key.seed, key.version
+    if {*map(type, texts)} != {str} or {*map(type, numbers)} != {int} or not 0 <= attempt.at_s < 2**32:
+        raise TypeError("a field of an attempt is invalid")
+    return attempt

@@ -6,36 +6,27 @@ It always writes a results.json, even if the submission is invalid or grading fa
 from __future__ import annotations
 
 import json
-import traceback
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, replace
-from datetime import datetime
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, Final
 
-from app.learning.judging.assignment import read_assignment
 from app.learning.judging.results import Result
-from app.teaching.grading.formats.document import gradescope_document, gradescope_results
-from app.teaching.grading.judge import Grader
+from app.learning.practice.exercises import Exercise
+from app.teaching.autograders.metadata import Submission, read_submission, write_results
+from app.teaching.grading.attempts import judge_file, score_attempts
+from app.teaching.grading.formats.document import gradescope_document
+from app.teaching.grading.judge import Grader, apply_choice
 from app.teaching.grading.sheet import sheet_of
 from app.teaching.grading.signature import read_key
-from app.teaching.grading.sources import find
+from app.teaching.grading.sources import take_inventory
 from app.teaching.grading.work import grade_one
 from app.teaching.roster_files.people import plain
 
-ASSIGNMENT: Final = "assignment.json"
 KEY: Final = "signing.key"
+PROBLEMS: Final = "problems.json"
 ROSTER: Final = "roster.json"
 ANONYMOUS_TRACE_NOTE: Final = "A trace recorded outside a class does not say who made it. It counts as yours."
-
-
-@dataclass(slots=True, frozen=True)
-class Submission:
-    """Gradescope's submission metadata. `people` has e-mail addresses and IDs; it and `names` are lowercase."""
-
-    people: frozenset[str] = frozenset()
-    created_s: int = 0
-    names: frozenset[str] = frozenset()
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -45,29 +36,24 @@ def main(arguments: Sequence[str]) -> int:
     return 0
 
 
-def write_results(results: Path, graded: Callable[[], dict[str, Any]]) -> None:
-    """Call `graded` and write its result, or an error report if it raises."""
-    try:
-        document = graded()
-    except Exception:  # noqa: BLE001 - the student must always get a result
-        traceback.print_exc()
-        says = "The autograder failed. This is not the student's fault. Its output has the details."
-        document = gradescope_results(0, says, [])
-    results.parent.mkdir(parents=True, exist_ok=True)
-    results.write_text(json.dumps(document, indent=1, ensure_ascii=False) + "\n", encoding="utf-8")
-
-
 def grade(source: Path, submission: Path, about: Submission) -> dict[str, Any]:
     """Grade the `submission` folder against the assignment in `source`."""
-    assignment = read_assignment(json.loads((source / ASSIGNMENT).read_text(encoding="utf-8")))
+    problems = json.loads((source / PROBLEMS).read_text(encoding="utf-8"))
+    assignment = replace(about.read_assignment(source), problem_points=problems["points"])
     key = read_key(source / KEY) if (source / KEY).exists() else None
     roster = json.loads((source / ROSTER).read_text(encoding="utf-8")) if (source / ROSTER).exists() else None
-    grader = Grader({assignment.lesson: assignment}, key, assignment.lesson)
-    found = [grade_one(grader, each) for each in find([str(submission)])]
+    grader = Grader({assignment.lesson: assignment}, key, assignment.lesson, defers_signatures=True)
+    inventory = take_inventory([str(submission)])
+    found = [apply_choice(grade_one(grader, each), assignment.rubric.unsigned) for each in inventory.traces]
     results = [
         _check_owner(replace(result, created=_submission_time(result, about)), about, roster) for result in found
     ]
-    document = gradescope_document(sheet_of("", assignment, results))
+    sheet = sheet_of("", assignment, results)
+    if assignment.problem_points:
+        exercises = {name: Exercise(**each) for name, each in problems["exercises"].items()}
+        attempts = [judge_file(exercises, key, file) for file in inventory.with_attempts]
+        sheet = replace(sheet, problems=score_attempts(sheet, exercises, attempts, about.created_s))
+    document = gradescope_document(sheet)
     if not found:
         document["output"] += (
             "\nNo trace was handed in. Traces end in .trace.jsonl, and a zip archive can contain several."
@@ -81,18 +67,6 @@ def grade(source: Path, submission: Path, about: Submission) -> dict[str, Any]:
     if strangers:
         document["output"] += f"\nNot in the roster: {', '.join(strangers)}. The points still count."
     return document
-
-
-def read_submission(path: Path) -> Submission:
-    """Read Gradescope's metadata file. Return an empty Submission if it is missing or invalid."""
-    try:
-        document = json.loads(path.read_text(encoding="utf-8"))
-        people = {str(user.get(key, "")).casefold() for user in document.get("users", []) for key in ("email", "sid")}
-        names = {plain(str(user.get("name", ""))) for user in document.get("users", [])}
-        created_s = int(datetime.fromisoformat(document["created_at"]).timestamp())
-        return Submission(frozenset(people - {""}), created_s, frozenset(names - {""}))
-    except (OSError, ValueError, TypeError, KeyError, AttributeError):
-        return Submission()
 
 
 def _submission_time(result: Result, about: Submission) -> int:

@@ -6,16 +6,19 @@ import ast
 import io
 import json
 import zipfile
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
+from dataclasses import asdict
 from pathlib import Path
 from typing import Final
 
 from app.common.archives import archive_entry
 from app.common.data import data_folder
 from app.learning.judging.assignment import GradedLesson, write_assignment
-from app.teaching.autograders.autograder import ASSIGNMENT, KEY, ROSTER
+from app.teaching.autograders.autograder import KEY, PROBLEMS, ROSTER
+from app.teaching.autograders.metadata import ASSIGNMENT
 from app.teaching.autograders.program_autograder import CHECK_STARTER, COURSE, STARTER
 from app.teaching.autograders.toolchains import LANGUAGES
+from app.teaching.grading.attempts import exercises_by_scenario
 from app.teaching.grading.naming import Person
 
 ENTRY: Final = "app.teaching.autograders.autograder"
@@ -25,17 +28,13 @@ SYSTEM: Final = "app.checking.own_raft.system"
 WITH_INIT: Final = (SYSTEM, "app.common.texts")
 """The only packages whose `__init__.py` is needed."""
 CORE: Final = "raft_core"
-NOT_FOR_GRADING: Final = ("explore", "export")
-"""Subpackages of the core that lesson grading does not need."""
+NOT_FOR_GRADING: Final = ("export",)
+"""Subpackages of the core that grading does not need."""
 TIMESTAMP: Final = (2025, 1, 1, 0, 0, 0)
 """A fixed timestamp for all entries, which makes archives reproducible."""
 EXECUTABLE: Final = 0o755
 READABLE: Final = 0o644
 
-NO_PROBLEMS: Final = """\
-It grades no generated problems, even if the homework on the server has some.
-Goals and questions are the same for all students, and the answers of built-in lessons are public.
-"""
 SETUP: Final = """#!/usr/bin/env bash
 # Nothing is installed: the autograder needs a Python of 3.10 or newer and its standard library.
 set -euo pipefail
@@ -106,19 +105,21 @@ def grade_package(
 
     With the server's key, the autograder verifies signatures. With a roster, it checks who recorded each trace.
     """
-    more = {"README.txt": _describe_points(assignment).encode()}
+    exercises = {name: asdict(each) for name, each in exercises_by_scenario({assignment.lesson: assignment}).items()}
+    problems = {"points": assignment.problem_points, "exercises": exercises}
+    more = {"README.txt": _describe_points(assignment).encode(), PROBLEMS: json.dumps(problems, indent=1).encode()}
     if key is not None:
         more[KEY] = key
     if roster:
         people = {who: [person.email, person.id, person.login] for who, person in sorted(roster.items())}
         more[ROSTER] = json.dumps(people, ensure_ascii=False).encode()
-    return _archive(assignment, SETUP, RUN, ENTRY, more, NOT_FOR_GRADING)
+    return _archive(assignment, SETUP, RUN, ENTRY, more)
 
 
 def _describe_points(assignment: GradedLesson) -> str:
     total = assignment.possible_score
     parts = [f"  {part}: {each:.4g} ({each / total:.0%})\n" for part, each in assignment.parts.items() if each]
-    return f"{assignment.title}\n\nThis autograder gives up to {total:g} points:\n{''.join(parts)}\n{NO_PROBLEMS}"
+    return f"{assignment.title}\n\nThis autograder gives up to {total:g} points:\n{''.join(parts)}"
 
 
 def program_package(assignment: GradedLesson, course: str, packages: str | None, language: str = "") -> bytes:
@@ -137,7 +138,7 @@ def program_package(assignment: GradedLesson, course: str, packages: str | None,
         files = [path for path in sorted(starter.rglob("*")) if path.is_file() and path.suffix != ".pyc"]
         more |= {f"{STARTER}/{path.relative_to(starter).as_posix()}": path.read_bytes() for path in files}
     setup = _program_setup(packages, language)
-    return _archive(assignment, setup, RUN_PROGRAM, PROGRAM_ENTRY, {COURSE: course.encode(), **more}, ("export",))
+    return _archive(assignment, setup, RUN_PROGRAM, PROGRAM_ENTRY, {COURSE: course.encode(), **more})
 
 
 def _program_setup(packages: str | None, language: str) -> str:
@@ -150,9 +151,7 @@ def _program_setup(packages: str | None, language: str) -> str:
     return setup + CHECK
 
 
-def _archive(
-    assignment: GradedLesson, setup: str, run: str, entry: str, more: Mapping[str, bytes], without: Sequence[str]
-) -> bytes:
+def _archive(assignment: GradedLesson, setup: str, run: str, entry: str, more: Mapping[str, bytes]) -> bytes:
     root = Path(__file__).parents[3]
     out = io.BytesIO()
     with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as archive:
@@ -161,7 +160,7 @@ def _archive(
         _add(archive, "grade.py", START.format(entry=entry).encode())
         document = json.dumps(write_assignment(assignment), indent=1, ensure_ascii=False, sort_keys=True)
         _add(archive, ASSIGNMENT, document.encode())
-        for name, content in [*more.items(), *sorted(_code(root, entry, without).items())]:
+        for name, content in [*more.items(), *sorted(_code(root, entry).items())]:
             _add(archive, name, content)
         licence = root / "LICENSE"
         if licence.exists():
@@ -173,12 +172,12 @@ def _add(archive: zipfile.ZipFile, name: str, content: bytes, mode: int = READAB
     archive.writestr(archive_entry(name, TIMESTAMP, mode), content)
 
 
-def _code(root: Path, entry: str, without: Sequence[str]) -> dict[str, bytes]:
+def _code(root: Path, entry: str) -> dict[str, bytes]:
     """Collect the source of the core and of the application modules that the entry point imports."""
     code = {
         path.relative_to(root).as_posix(): path.read_bytes()
         for path in (root / CORE).rglob("*.py")
-        if path.relative_to(root / CORE).parts[0] not in without
+        if path.relative_to(root / CORE).parts[0] not in NOT_FOR_GRADING
     }
     for path in _modules(root, entry):
         code[path.relative_to(root).as_posix()] = path.read_bytes()

@@ -30,10 +30,10 @@ from app.checking.own_raft.talk import interview
 from app.checking.own_raft.typed_starters import find_project
 from app.checking.own_raft.typed_wording import TypedWording
 from app.checking.own_raft.wording import Wording
-from app.learning.judging.assignment import GradedLesson, read_assignment
-from app.teaching.autograders.autograder import ASSIGNMENT, Submission, read_submission, write_results
+from app.learning.judging.assignment import GradedLesson
 from app.teaching.autograders.build_files import adapt_build_files, describe_missing_crates
 from app.teaching.autograders.container import worker_count
+from app.teaching.autograders.metadata import Submission, read_submission, write_results
 from app.teaching.autograders.toolchains import MEMORY_MIB, find_toolchain
 from app.teaching.grading.formats.document import VISIBLE, gradescope_document, gradescope_results
 from app.teaching.grading.formats.telling import number
@@ -101,7 +101,7 @@ def check_starter(starter: Path) -> None:
 
 def grade(source: Path, submission: Path, about: Submission) -> dict[str, Any]:
     """Build and test a submission, and return the Gradescope results."""
-    assignment = read_assignment(json.loads((source / ASSIGNMENT).read_text(encoding="utf-8")))
+    assignment = about.read_assignment(source)
     course = ProjectSetup(**json.loads((source / COURSE).read_text(encoding="utf-8")))
     try:
         return grade_program(submission, course, assignment, about.created_s)

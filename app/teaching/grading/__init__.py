@@ -5,7 +5,8 @@ core modules (`judge`, `sheet`, `sources`) depend only on the standard library, 
 `app.learning.judging`, so the same code runs on Gradescope (`app.teaching.autograders`).
 
 A trace passes from `sources` through `judge` and `owners` into a `sheet`, which `formats` write. `owners` asks
-`platforms` and `submitters` who handed in each file. `weights`, `exercises` and `attempts` add the generated problems.
+`layouts` and `submitters` who handed in each file. `weights`, `exercises` and `attempts` add the generated problems.
+`choices` has the defaults.
 
 Read `judge` first, and then `submissions`, which joins these steps for the command and for the page (`uploads`).
 """

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from app.learning.judging.results import ProblemResult
 from app.learning.judging.rubric import Rubric
-from app.learning.lessons import Catalogue
 from app.learning.lessons.model import Scenario
 from app.learning.practice.exercises import LONG_TYPES, AttemptOutcome, Exercise
 from app.learning.practice.syllabus import DEFAULT_MINUTES, MINUTES
 from raft_core.practice import LEVELS, MISCONCEPTIONS, TYPES
+
+if TYPE_CHECKING:
+    from app.learning.lessons import Catalogue
 
 OPTIONAL_TYPES: Final = ("retries", "what-breaks", "choose-timeouts")
 """Types that go beyond what any one scenario teaches. Instructors can set them in quizzes and practice sets."""

@@ -32,7 +32,7 @@ class Grader:
     """Grades traces against assignments, keyed by lesson. `key` is the server's signing key, if available.
 
     `only` restricts grading to one lesson. `detailed` also collects the data for HTML reports. With
-    `defers_signatures`, a bad signature is only recorded, so that the caller can `apply_signature` without a replay.
+    `defers_signatures`, a bad signature is only recorded, so that the caller can `apply_choice` without a replay.
     """
 
     assignments: Mapping[str, GradedLesson]
@@ -53,18 +53,23 @@ class Grader:
 
         `signature` is the result of `signature_of`, if that has been called already.
         """
+        result, trace = self.read(file, content, signature)
+        return result if trace is None else self._grade(trace, result)
+
+    def read(self, file: str, content: bytes, signature: Signature | None = None) -> tuple[Result, Trace | None]:
+        """Parse a file without replaying it. Return a result without points, and the trace if it is readable."""
         try:
             text = text_of(content)
         except TextError as error:
-            return Result(file, "unreadable", error.message)
+            return Result(file, "unreadable", error.message), None
         # Editors add byte-order marks and change line endings, so verify the signature on the normalized text.
         content = text.encode()
         try:
             trace = read_trace(text)
         except TraceError as error:
-            return _unreadable(file, content, error.message)
+            return _unreadable(file, content, error.message), None
         result = _header(file, trace, signature or check_signature(content, self.key))
-        return self._grade(trace, replace(result, file_digest=sha256(content.strip()).hexdigest()))
+        return replace(result, file_digest=sha256(content.strip()).hexdigest()), trace
 
     def _grade(self, trace: Trace, result: Result) -> Result:
         lesson = trace.header.lesson.partition("/")[0]
@@ -133,6 +138,16 @@ def apply_signature(result: Result, unsigned: float | None) -> Result:
             result, status="not_signed", reason=_joined(Grades.counts_partly(f"{unsigned:g}"), result.reason)
         )
     return replace(result, status="not_verified", reason=_joined(SAYS[result.signature], result.reason))
+
+
+def apply_choice(result: Result, unsigned: float | None) -> Result:
+    """Apply the instructor's percentage for work that can't be verified. Without a key, that is all work."""
+    if result.signature != "unchecked" or not result.verified:
+        return apply_signature(result, unsigned or None)
+    if unsigned == 100:
+        return result
+    reason = Grades.unchecked_counts(f"{unsigned or 0:g}")
+    return replace(result, status="not_signed" if unsigned else "not_verified", reason=_joined(reason, result.reason))
 
 
 def _revisions_for(trace: Trace, assignment: GradedLesson) -> list[GradedLesson]:

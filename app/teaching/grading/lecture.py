@@ -10,7 +10,8 @@ from dataclasses import asdict, dataclass, field, replace
 from typing import Any, Final
 
 from app.learning.judging.assignment import GradedLesson, read_assignment, write_assignment
-from app.learning.judging.results import ProblemResult, Result
+from app.learning.judging.results import ProblemResult, Result, Signature
+from app.teaching.grading.attempts import add_unsigned
 from app.teaching.grading.formats.dashboard import with_empty_sheets
 from app.teaching.grading.owners import Owned, as_uploaded
 from app.teaching.grading.sheet import Book, book_of
@@ -42,6 +43,8 @@ class LectureGrading:
     folders: Mapping[str, str] = field(default_factory=dict)
     uploads: Mapping[str, int] = field(default_factory=dict)
     extensions: Mapping[str, int | None] = field(default_factory=dict)
+    signature: Signature = "valid"
+    """The result of checking the signature of the file that this was read from."""
 
     def attribute(self, source: Source, result: Result) -> Result:
         """Give a homework's trace to the student who handed it in, whichever name it has."""
@@ -65,6 +68,18 @@ class LectureGrading:
         return book.with_problems(
             lambda sheet: self.problems[sheet.assignment.lesson].get(participants.get(sheet.student, ""), ())
         )
+
+    def with_unsigned(self, percent: float) -> LectureGrading:
+        """Return the grading of an export that can't be verified, in which everything earns a percentage."""
+        problems = {
+            lesson: {
+                who: tuple(add_unsigned(replace(each, earned=0, points=0), each, percent) for each in own)
+                for who, own in results.items()
+            }
+            for lesson, results in self.problems.items()
+        }
+        assignments = {lesson: each.with_unsigned(percent) for lesson, each in self.assignments.items()}
+        return replace(self, assignments=assignments, problems=problems)
 
     def only(self, lesson: str) -> LectureGrading:
         """Return the grading of one of the lecture's lessons."""
@@ -111,10 +126,8 @@ def find_grading(inventory: Inventory, key: bytes | None) -> LectureGrading | No
     if others or places - {(source.given, source.folders)}:
         raise SourceError("the export that it belongs to is not the only input")
     content = source.read()
-    if check_signature(content, key) not in ("valid", "unchecked"):
-        raise SourceError("it was changed, or comes from another server")
     try:
-        return _read_grading(json.loads(content.partition(b"\n")[0]))
+        return replace(_read_grading(json.loads(content.partition(b"\n")[0])), signature=check_signature(content, key))
     except (ValueError, KeyError, TypeError, AttributeError, RecursionError) as error:
         raise SourceError(f"it cannot be read: {error}") from None
 

@@ -9,11 +9,13 @@ from dataclasses import dataclass, field, replace
 from typing import Final
 
 from app.learning.judging.results import Result
+from app.teaching.grading.choices import Choices
+from app.teaching.grading.layouts import bare_name
 from app.teaching.grading.naming import PSEUDONYM
 from app.teaching.grading.sources import Inventory, Source
-from app.teaching.grading.submitters import Ambiguity, KnownBy, Submitter, find_submitters, participant_called
+from app.teaching.grading.submitters import KnownBy, Sorting, Submitter, sort_files
 from app.teaching.grading.texts import Grades
-from app.teaching.roster_files.people import IDENTIFIERS, Person, called, match, plain
+from app.teaching.roster_files.people import IDENTIFIERS, Person, called, identifiers_of, match, name_words, plain
 
 PRESENTED: Final = re.compile(r"class-[\w-]+\.trace\.jsonl")
 """The presenter's run in the archive of a lecture; see `app.teaching.lectures.archive`."""
@@ -25,6 +27,7 @@ CHINESE_NAME: Final = re.compile(r"([\u3400-\u9fff]+) ([\u3400-\u9fff]+)")
 class Owned:
     """Graded traces paired with their students, and the students' details."""
 
+    sorting: Sorting
     traces: list[tuple[str, Result]] = field(default_factory=list)
     people: dict[str, Person] = field(default_factory=dict)
     presented: list[Result] = field(default_factory=list)
@@ -36,7 +39,6 @@ class Owned:
     """The students for whom each file counts."""
     late: set[str] = field(default_factory=set)
     """The students who handed in a file that their platform marks as late."""
-    ambiguities: list[Ambiguity] = field(default_factory=list)
 
 
 _Student = tuple[str, Person | None]
@@ -48,30 +50,36 @@ def owners_of(
     results: Sequence[Result],
     roster: Mapping[str, Person],
     gradebook: Sequence[Person] = (),
-    joins: Mapping[int, int] | None = None,
+    choices: Choices | None = None,
+    *,
+    is_export: bool = False,
 ) -> Owned:
-    """Determine which student each trace belongs to. `find_submitters` describes `joins`.
+    """Determine which student each trace belongs to. `sort_files` describes `is_export`.
 
     A student may appear as a lecture participant, in a platform's file names, on the roster and in a gradebook. These
     identities are merged when they share an identifier or a unique name.
     """
-    owned, joins = Owned(), joins or {}
+    choices, presented = choices or Choices(), []
     files: dict[Source, list[Result]] = {}
     for source, result in zip(inventory.traces, results, strict=True):
         if PRESENTED.fullmatch(source.file_name) and result.participant and not source.is_in_page:
-            owned.presented.append(result)
+            presented.append(result)
         else:
             files.setdefault(source.submitted, []).append(result)
-    bundles, owned.ambiguities = find_submitters(files, inventory.metadata, joins)
-    bundle_of = {source: bundle for bundle in bundles for source in bundle.sources}
+    owned = Owned(sort_files(files, inventory.metadata, choices, is_export=is_export), presented=presented)
+    bundle_of = {source: bundle for bundle in owned.sorting.bundles for source in bundle.sources}
     found = [
-        (source, submitter, _owner(submitter, result, roster, is_decided=bundle_of[source].number in joins), result)
+        (
+            source,
+            submitter,
+            submitter if bundle_of[source].number in choices.joins else _owner(submitter, each, roster),
+            each,
+        )
         for source, traces in files.items()
-        for result in traces
+        for each in traces
         for submitter in bundle_of[source].submitters
     ]
-    everybody = [owner for _, _, owner, _ in found] + [each for _, each, _, _ in found if each.known_by == "platform"]
-    students = _students(everybody, roster, gradebook)
+    students = _students([one for _, *both, _ in found for one in both], roster, gradebook)
     submitted: list[tuple[str, Result]] = []
     for source, submitter, owner, result in found:
         key, person = students[owner.key]
@@ -84,8 +92,9 @@ def owners_of(
             owned.late.add(key)
         if submitter.known_by == "platform" and not _is_own(submitter, students, key, result.participant):
             owned.notes.append((students[submitter.key][0], result.participant))
-        sender = bundle_of[source].name_outside(source) if submitter.known_by == "participant" else submitter.key
-        submitted.append((students[sender][0] if sender in students else sender, result))
+        # A signed trace counts for its participant, but a copy of it was handed in by somebody else.
+        place = source.folders[-1] if source.folders else bare_name(source.file_name)
+        submitted.append((place if submitter.known_by == "participant" else students[submitter.key][0], result))
     owned.same_files = _find_same_files(submitted)
     return owned
 
@@ -125,14 +134,11 @@ def _is_own(submitter: Submitter, students: Mapping[str, _Student], owner: str, 
     return any(word in names for word in re.findall(r"\w+", plain(participant)))
 
 
-def _owner(submitter: Submitter, result: Result, roster: Mapping[str, Person], *, is_decided: bool) -> Submitter:
-    """Return the signed participant if it identifies a student, unless the instructor has decided on the submitter."""
-    participant = result.participant
-    if participant in roster and not is_decided:
-        return Submitter(participant, roster[participant], "participant")
-    if not participant or is_decided or submitter.known_by == "platform":
-        return submitter
-    return participant_called(participant)
+def _owner(submitter: Submitter, result: Result, roster: Mapping[str, Person]) -> Submitter:
+    """Return the trace's signed participant if the roster has them, and otherwise its submitter."""
+    if result.signature == "valid" and result.participant in roster:
+        return Submitter(result.participant, roster[result.participant], "participant")
+    return submitter
 
 
 def _students(
@@ -150,22 +156,43 @@ def _students(
     students: dict[str, _Student] = {}
     # Two folders with the same name are different students, but a folder and a participant may be the same one.
     for source in SOURCES:
-        people = {each.key: each.person for each in owners if each.known_by == source and each.key not in roster}
-        found = match([_as_listed(person, listed_names) for person in people.values()], distinct)
-        equal = Counter(people.values())
-        for at, (key, person) in enumerate(people.items()):
-            if at in found:
+        own = list({each.key: each for each in owners if each.known_by == source and each.key not in roster}.values())
+        found = match([_as_listed(each.person, listed_names) for each in own], distinct)
+        namesakes = Counter(each.person.name for each in own)
+        for at, owner in enumerate(own):
+            if at in found and _name_agrees(owner, distinct[found[at]]):
                 entry = positions[found[at]]
-                students[key] = names[entry], known[entry]
+                students[owner.key] = names[entry], known[entry]
             else:
-                # Without details, a student is shown by their key, which tells namesakes apart.
-                has_details = person != called(person.name) and equal[person] == 1
-                students.setdefault(key, (key, person if has_details else None))
+                details = _unlisted(owner.person, is_ambiguous=namesakes[owner.person.name] > 1, has_list=bool(known))
+                students.setdefault(owner.key, (owner.key, details))
     for owner in owners:
         if owner.key in roster:
             entry = first[keys.index(owner.key)]
             students[owner.key] = names[entry], known[entry]
     return students
+
+
+def _name_agrees(owner: Submitter, listed: Person) -> bool:
+    """Return False if an ID in a file's or folder's name leads to a listed student, and the name beside it doesn't."""
+    words = name_words(listed)
+    if owner.person.canvas_id:
+        # Canvas runs the words of a name together.
+        rest = "".join(name_words(owner.person))
+        for word in sorted(words, key=len, reverse=True):
+            rest = rest.replace(word, "")
+        return not rest
+    is_identifier = plain(owner.person.name) in map(plain, identifiers_of(listed).values())
+    return not (is_identifier and owner.written_name) or bool(words & name_words(Person(owner.written_name)))
+
+
+def _unlisted(person: Person, *, is_ambiguous: bool, has_list: bool) -> Person | None:
+    """Return the details of a student who isn't listed. Without any, they are shown by their key, which is unique."""
+    if person.canvas_id:
+        # Nothing confirms that the number is an ID.
+        name = f"{person.name} ({person.canvas_id})" if is_ambiguous or has_list else person.name
+        return Person(name)
+    return None if person == called(person.name) or (is_ambiguous and not person.has_identifier) else person
 
 
 def _as_listed(person: Person, listed_names: set[str]) -> Person:

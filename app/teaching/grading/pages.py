@@ -34,10 +34,11 @@ class PageTooLargeError(ValueError):
 
 
 class PageFiles(NamedTuple):
-    """A page's traces by branch ID, and the document with its attempts at problems if it has one."""
+    """A page's traces by branch ID, and its attempts at problems and its signature if it has those."""
 
     traces: Mapping[str, bytes]
     attempts: bytes = b""
+    signature: str = ""
 
 
 def is_page(begin: bytes) -> bool:
@@ -99,7 +100,8 @@ def read_files(page: bytes) -> PageFiles:
     if len(files) > MAX_TRACES:
         raise PageTooLargeError(Grades.too_many_traces(f"{MAX_TRACES:,}"))
     traces = {branch: text for form, branch, text in files if form == "trace"}
-    return PageFiles(traces, next((text for form, _, text in files if form == "attempts"), b""))
+    others = {form: text for form, _, text in reversed(files)}
+    return PageFiles(traces, others.get("attempts", b""), others.get("signature", b"").decode())
 
 
 def _unpack(packed: bytes) -> bytes:
@@ -115,5 +117,5 @@ def _files(recording: bytes) -> Iterator[tuple[str, str, bytes]]:
     for line in SAVED_FILE.finditer(recording):
         if line.start() == 0 or recording[line.start() - 1] == ord("\n"):
             saved = json.loads(line[0])
-            if saved["format"] in ("trace", "attempts"):
+            if saved["format"] in ("trace", "attempts", "signature"):
                 yield saved["format"], str(saved["branch"]), saved["text"].encode()

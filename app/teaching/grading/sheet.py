@@ -100,6 +100,11 @@ class Sheet:
         return [result for result in self.results if result.status in ("not_verified", "unreadable")]
 
     @property
+    def has_unsigned_answers(self) -> bool:
+        """Whether some answers to generated problems can't be verified."""
+        return any(each.is_unsigned for each in self.problems)
+
+    @property
     def timed_runs(self) -> dict[str, Result]:
         """The runs that another student could only match by copying, by a key that identical runs share."""
         timed = (result for result in self.results if result.verified and result.timed_acts >= MIN_TIMED_ACTIONS)
@@ -134,7 +139,11 @@ class Book:
 
     def with_extensions(self, extensions: Mapping[str, int | None]) -> Book:
         """Return the book with each student's own due date, where that is later than the assignment's."""
-        return replace(self, sheets=tuple(_extend(sheet, extensions.get(sheet.student)) for sheet in self.sheets))
+        sheets = (
+            replace(each, assignment=each.assignment.with_extension(extensions.get(each.student)))
+            for each in self.sheets
+        )
+        return replace(self, sheets=tuple(sheets))
 
     def with_late_marks(self, students: Container[str]) -> Book:
         """Return the book with a learning platform's late mark on these students' sheets."""
@@ -157,14 +166,6 @@ class Book:
                 found.setdefault(key, {})[sheet.student] = result
         # A single file submitted by a group is not a copy.
         return sorted({tuple(runs) for runs in found.values() if len({id(run) for run in runs.values()}) > 1})
-
-
-def _extend(sheet: Sheet, extension: int | None) -> Sheet:
-    due = sheet.assignment.rubric.due_s
-    if due is None or extension is None:
-        return sheet
-    rubric = replace(sheet.assignment.rubric, due_s=max(due, extension))
-    return replace(sheet, assignment=replace(sheet.assignment, rubric=rubric))
 
 
 def sheet_of(student: str, assignment: GradedLesson, results: Sequence[Result]) -> Sheet:

@@ -6,6 +6,7 @@ trace per branch. Skipped files are reported.
 
 from __future__ import annotations
 
+import hmac
 import io
 import unicodedata
 import zipfile
@@ -15,6 +16,7 @@ from dataclasses import dataclass, field, replace
 from pathlib import Path, PurePosixPath
 from typing import IO, Final
 
+from app.learning.judging.file_signature import digest_of_work, sign_work
 from app.teaching.grading.pages import (
     PageTooLargeError,
     author_of,
@@ -63,15 +65,13 @@ class Source:
     """A file that may be a trace, located by `path` and the nested archive entries in `inside`.
 
     `given` is the input path under which it was found, and `folders` lists the folders and archives in between.
-    `folder` is the one most likely to be named after the student. If the file `is_in_only_folder`, its whole input is
-    in that one. `problem` is set if the file is known to be unreadable. If the trace `is_in_page`, the last name in
-    `inside` is made up from its branch. Saved work has the `author` that the student has typed, and the ID of their
-    `browser`. It may also have attempts at generated problems.
+    `problem` is set if the file is known to be unreadable. If the trace `is_in_page`, the last name in `inside` is made
+    up from its branch. Saved work has the `author` that the student has typed, and the ID of their `browser`. It may
+    also have attempts at generated problems, and a `signature` of its `digest`.
     """
 
     path: Path
     inside: tuple[str, ...] = ()
-    folder: str = ""
     problem: str = ""
     folders: tuple[str, ...] = ()
     given: str = ""
@@ -79,7 +79,8 @@ class Source:
     author: str = ""
     browser: str = ""
     has_attempts: bool = False
-    is_in_only_folder: bool = False
+    digest: str = ""
+    signature: str = ""
 
     @property
     def name(self) -> str:
@@ -97,25 +98,24 @@ class Source:
         is_input = not self.inside and self.path == Path(self.given)
         return (self.given,) if is_input else (self.given, *self.folders, self.file_name)
 
-    def is_file_at(self, depth: int) -> bool:
-        """Return whether an item of `place` is this file, or an archive with this file that is within the input."""
-        archives = {PurePosixPath(_parts(name)[-1]).stem for name in (self.path.name, *self.inside[:-1])}
-        return depth == len(self.place) - 1 or (depth > 0 and self.place[depth] in archives)
-
     @property
     def submitted(self) -> Source:
         """The file that was handed in, which is the same for all traces of a page."""
         return replace(self, inside=self.inside[:-1], is_in_page=False) if self.is_in_page else self
 
     @property
+    def branch(self) -> str:
+        """The ID of the branch of a trace that is in a page."""
+        return self.inside[-1].partition("/")[0]
+
+    @property
     def file_name(self) -> str:
         """The base name of the file."""
         return _parts(self.inside[-1])[-1] if self.inside else _composed(self.path.name)
 
-    @property
-    def stem(self) -> str:
-        """The base name without extensions."""
-        return self.file_name.removesuffix(".txt").removesuffix(".jsonl").removesuffix(".json").removesuffix(".trace")
+    def is_signed_by(self, key: bytes) -> bool:
+        """Return whether this is saved work with the right signature of the whole file."""
+        return hmac.compare_digest(sign_work(self.digest, key).encode(), self.signature.encode())
 
     def read(self, most: int = MAX_BYTES) -> bytes:
         """Return the file's contents. Raises SourceError if it is unreadable or larger than `most` bytes."""
@@ -170,7 +170,7 @@ def take_inventory(given: Sequence[str]) -> Inventory:
     """
     inventory = Inventory()
     for name in given:
-        path, known, described = Path(name), len(inventory.traces), len(inventory.metadata)
+        path = Path(name)
         if path.is_dir():
             for file in sorted(path.rglob("*")):
                 folders = tuple(map(_composed, file.relative_to(path).parts[:-1]))
@@ -180,27 +180,9 @@ def take_inventory(given: Sequence[str]) -> Inventory:
             _scan_file(path, (), inventory, is_given=True)
         else:
             raise SourceError(f"there is no file {name}")
-        inventory.traces[known:] = _in_folders(name, inventory.traces[known:])
-        inventory.metadata[described:] = _in_folders(name, inventory.metadata[described:])
-        inventory.gradings = [replace(source, given=source.given or name) for source in inventory.gradings]
+        for sources in (inventory.traces, inventory.metadata, inventory.gradings):
+            sources[:] = [source if source.given else replace(source, given=name) for source in sources]
     return inventory
-
-
-def _in_folders(given: str, sources: Sequence[Source]) -> Iterator[Source]:
-    """Set each source's `folder` to the first path component that is not common to all sources.
-
-    Zipping a folder of submissions puts everything under one top-level folder, which must be skipped.
-    """
-    ways = [source.folders for source in sources]
-    if ways and all(way[:1] == (Path(given).stem,) for way in ways):
-        ways = [way[1:] for way in ways]
-    common = 0
-    while ways and all(len(way) > common and way[common] == ways[0][common] for way in ways):
-        common += 1
-    is_only = common > 0 and all(len(way) == common for way in ways)
-    for source, way in zip(sources, ways, strict=True):
-        folder = next(iter(way[-1:] if is_only else way[common:]), "")
-        yield replace(source, folder=folder, given=given, is_in_only_folder=is_only)
 
 
 def _scan_file(path: Path, folders: tuple[str, ...], inventory: Inventory, *, is_given: bool = False) -> None:
@@ -216,7 +198,7 @@ def _scan_file(path: Path, folders: tuple[str, ...], inventory: Inventory, *, is
                 # A file passed explicitly is treated as a trace, regardless of its name.
                 inventory.add(source, TRACE if is_given else begin)
                 return
-            # An archive inside a folder is assumed to be one student's submission.
+            # An archive inside a folder is like a subfolder.
             folders = folders if is_given else (*folders, _composed(path.stem))
             # An archive past a limit is refused as a whole, because grading a part of it would lose students.
             for found, begin, _ in list(_limited(_listed(file, source, folders))):
@@ -282,7 +264,8 @@ def _in_page(page: Source, stem: str, content: bytes) -> list[Source]:
     except PageTooLargeError as error:
         raise SourceError(error.args[0]) from None
     inside = [f"{branch}/{stem}.trace.jsonl" for branch in files.traces]
-    page = replace(page, has_attempts=bool(inside and files.attempts))
+    digest = digest_of_work(page.author, page.browser, files.traces.values(), files.attempts) if files.signature else ""
+    page = replace(page, has_attempts=bool(inside and files.attempts), digest=digest, signature=files.signature)
     if not inside and is_damaged(content):
         return [replace(page, problem=Grades.page_damaged())]
     return [replace(page, inside=(*page.inside, name), is_in_page=True) for name in inside]

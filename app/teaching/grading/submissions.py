@@ -2,34 +2,53 @@
 
 from __future__ import annotations
 
-from collections import Counter
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from typing import Literal, NamedTuple
 
 from app.learning.judging.assignment import GradedLesson
-from app.learning.judging.results import ProblemResult, Result
-from app.learning.judging.rubric import RubricError
-from app.teaching.grading.attempts import Outcomes, find_same_keys, score_attempts
-from app.teaching.grading.exercises import challenges_for
+from app.learning.judging.results import Result
+from app.teaching.grading.attempts import Outcomes, exercises_by_scenario, find_same_keys, score_attempts
+from app.teaching.grading.choices import Choices, scenario_names
+from app.teaching.grading.formats.exports import PLATFORMS
+from app.teaching.grading.judge import apply_choice
 from app.teaching.grading.lecture import LectureGrading
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.owners import Owned, owners_of
-from app.teaching.grading.sheet import Book, Sheet, book_of
+from app.teaching.grading.sheet import Book, book_of
 from app.teaching.grading.sources import Inventory, Source
-from app.teaching.grading.submitters import Ambiguity, Bundle
+from app.teaching.grading.submitters import Ambiguity, Bundle, list_files
 from app.teaching.grading.texts import Grades
-from app.teaching.grading.weights import with_problem_share
 from app.teaching.roster_files.people import Person
+
+
+class OpenChoice(NamedTuple):
+    """A field of `Choices` that the instructor has to fill in, and one reason for that."""
+
+    choice: Literal["layout", "unsigned", "scenarios", "problems"]
+    says: str
+
+    def prevents(self, form: str) -> bool:
+        """Return whether grades can't be written in a format yet.
+
+        Work that nobody handed in changes only the maximum. Most formats show that, but a platform's grade is scaled.
+        """
+        return self.choice in ("layout", "unsigned") or form in PLATFORMS
 
 
 @dataclass(slots=True, frozen=True)
 class ClassGrades:
-    """The students' sheets and names, and what is known about whose each file is."""
+    """The students' sheets and names, what is known about whose each file is, and what is yet to be chosen.
+
+    `assignments` are the ones that count.
+    """
 
     book: Book
     naming: Naming
     owned: Owned
-    attempts: Mapping[Source, Outcomes] = field(default_factory=dict)
+    assignments: Mapping[str, GradedLesson]
+    attempts: Mapping[Source, Outcomes]
+    open_choices: Sequence[OpenChoice]
 
     @property
     def same_file_notes(self) -> list[str]:
@@ -42,14 +61,17 @@ class ClassGrades:
         groups = find_same_keys(self.attempts, self.owned.files)
         notes: list[str] = [Grades.same_keys("; ".join(map(self.naming.shown, students))) for students in groups]
         sheets = (each for each in self.book.sheets if each.problems and not any(one.answered for one in each.problems))
-        if self.attempts and (without := dict.fromkeys(self.naming.shown(each.student) for each in sheets)):
+        if any(self.attempts.values()) and (
+            without := dict.fromkeys(self.naming.shown(each.student) for each in sheets)
+        ):
             notes.append(Grades.no_attempts("; ".join(without)))
         return notes
 
     @property
     def ambiguity_notes(self) -> list[str]:
         """A warning about each group of files that may count for the wrong students."""
-        return [Grades.ambiguous(reason=each.says, students=self._list(each)) for each in self.owned.ambiguities]
+        ambiguities = self.owned.sorting.ambiguities
+        return [Grades.ambiguous(reason=each.says, students=self._list(each)) for each in ambiguities]
 
     def students_of(self, bundle: Bundle) -> str:
         """Return the names of the students for whom a bundle counts."""
@@ -68,7 +90,7 @@ class ClassGrades:
 
 @dataclass(slots=True, frozen=True)
 class Submissions:
-    """The files that were handed in, and one result for each trace in the inventory.
+    """The files that were handed in, and one result for each trace in the inventory, before its signature is applied.
 
     If the files are the export of a lecture or homework, `lecture` is its grading, and has the same `assignments`.
     `attempts` has the judged attempts at generated problems in the files of saved work.
@@ -86,121 +108,118 @@ class Submissions:
         found = {f"{result.lesson}/{result.scenario}" for result in self.results}
         return [name for name in scenario_names(self.assignments) if name in found]
 
-    def handed_in_by_most(self, joins: Mapping[int, int]) -> list[str]:
-        """Return the scenarios that more than half of the students handed in, or else the most common ones."""
-        traces, handed_in = owners_of(self.inventory, self.results, {}, joins=joins).traces, self.handed_in
-        pairs = {(student, name) for student, each in traces if (name := f"{each.lesson}/{each.scenario}") in handed_in}
-        counts = Counter(name for _, name in pairs)
-        needed = min(len({student for student, _ in pairs}) // 2 + 1, max(counts.values(), default=0))
-        return [name for name in handed_in if counts[name] >= needed]
-
     @property
     def sources(self) -> dict[str, Source]:
         """The readable traces by their results' `file_digest`."""
         pairs = zip(self.inventory.traces, self.results, strict=True)
         return {result.file_digest: source for source, result in pairs if result.file_digest}
 
-    def only(self, scenarios: Collection[str]) -> Submissions:
-        """Return a copy in which only some scenarios count. This replays nothing. Raises RubricError."""
-        assignments = restrict(self.assignments, scenarios)
-        dropped = set(scenario_names(self.assignments)) - set(scenario_names(assignments))
-        results = [
-            replace(result, status="not_graded", reason=Grades.not_counted(result.scenario))
-            if f"{result.lesson}/{result.scenario}" in dropped
-            else result
-            for result in self.results
-        ]
-        return replace(self, assignments=assignments, results=results)
-
-    def most_have_attempts(self, joins: Mapping[int, int]) -> bool:
-        """Return whether more than half of the students have answered a generated problem."""
-        files = owners_of(self.inventory, self.results, {}, joins=joins).files
-        everybody = {student for students in files.values() for student in students}
-        return 2 * len({each for file, found in self.attempts.items() if found for each in files[file]}) > len(
-            everybody
-        )
-
-    def with_problems(self, percent: float) -> Submissions:
-        """Return a copy in which generated problems give a percentage of each lesson's points."""
-        assignments = {
-            lesson: with_problem_share(each, percent, len(challenges_for(each.scenarios)))
-            for lesson, each in self.assignments.items()
-        }
-        return replace(self, assignments=assignments)
-
     def grades(
         self,
+        choices: Choices,
         key: bytes | None,
         roster: Mapping[str, Person],
         gradebook: Sequence[Person] = (),
         *,
         with_names: bool,
-        joins: Mapping[int, int] | None = None,
     ) -> ClassGrades:
-        """Find each trace's student, and add up the points. `key` makes the pseudonyms unguessable."""
-        if (lecture := self.lecture) is not None:
-            roster = roster or lecture.namesakes
-            results = list(map(lecture.attribute, self.inventory.traces, self.results))
-            # An export says itself whose each file is.
-            owned = replace(owners_of(self.inventory, results, roster, gradebook), ambiguities=[])
-            book = lecture.book(owned)
-        else:
-            owned = owners_of(self.inventory, self.results, roster, gradebook, joins)
-            book = book_of(self._with_lessons(owned.traces), self.assignments, owned.presented, owned.notes)
-            book = self._with_attempts(book, owned)
-        naming = Naming(with_names, {**roster, **owned.people}, key)
-        return ClassGrades(book.with_late_marks(owned.late), naming, owned, self.attempts)
+        """Find each trace's student, and add up the points. This replays nothing. Raises RubricError.
 
-    def _with_attempts(self, book: Book, owned: Owned) -> Book:
-        """Add the points for generated problems. No attempt is signed, so they count as much as a file's traces."""
-        pairs = zip(self.inventory.traces, self.results, strict=True)
-        signed = {source.submitted for source, result in pairs if result.signature in ("valid", "unchecked")}
-        files: dict[str, list[Source]] = {}
-        for file in self.attempts:
-            for student in owned.files[file]:
-                files.setdefault(student, []).append(file)
-
-        def score(sheet: Sheet) -> tuple[ProblemResult, ...]:
-            own = files.get(sheet.student, [])
-            share = (sheet.assignment.rubric.unsigned or 0) / 100 if own and signed.isdisjoint(own) else 1
-            return score_attempts(sheet, (self.attempts[file] for file in own), share)
-
-        return book.with_problems(score)
-
-    def _with_lessons(self, traces: Sequence[tuple[str, Result]]) -> list[tuple[str, Result]]:
-        """Give each damaged file its student's lesson, or else the class's most common one, so that it gets a row."""
-        own = {student: result.lesson for student, result in traces if result.lesson in self.assignments}
-        usual = max(self.assignments, key=list(own.values()).count) if own else ""
-        return [
-            (student, replace(result, lesson=own.get(student, usual)))
-            if result.status == "unreadable" and not result.lesson
-            else (student, result)
-            for student, result in traces
+        `key` makes the pseudonyms unguessable.
+        """
+        if self.lecture is not None:
+            return self._of_export(self.lecture, choices, Naming(with_names, roster, key), gradebook)
+        lessons = {name.rpartition("/")[0] for name in self.handed_in}
+        offered = {lesson: each for lesson, each in self.assignments.items() if lesson in lessons or choices.scenarios}
+        assignments = choices.apply(offered or self.assignments)
+        dropped = set(scenario_names(self.assignments)) - set(scenario_names(assignments))
+        results = [
+            replace(each, status="not_graded", reason=Grades.not_counted(each.scenario))
+            if f"{each.lesson}/{each.scenario}" in dropped
+            else each
+            for each in self.results
         ]
+        exercises = exercises_by_scenario({name: each for name, each in assignments.items() if each.problem_points})
+        attempts = {
+            file: {name: own for name, own in found.items() if name in exercises}
+            for file, found in self.attempts.items()
+        }
+        owned = owners_of(self.inventory, _signed(results, assignments), roster, gradebook, choices)
+        files: dict[str, list[Outcomes]] = {}
+        for file, found in attempts.items():
+            for student in owned.files[file]:
+                files.setdefault(student, []).append(found)
+        book = book_of(_with_lessons(owned.traces, assignments), assignments, owned.presented, owned.notes)
+        book = book.with_problems(lambda sheet: score_attempts(sheet, exercises, files.get(sheet.student, ())))
+        counted = replace(self, assignments=assignments, results=results, attempts=attempts)
+        open_choices = [OpenChoice("layout", says) for says in owned.sorting.doubts]
+        open_choices += [*counted._find_unsigned(key), *counted._find_unused(choices, book)]
+        naming = Naming(with_names, {**roster, **owned.people}, key)
+        return ClassGrades(book.with_late_marks(owned.late), naming, owned, assignments, attempts, open_choices)
+
+    def _of_export(
+        self, lecture: LectureGrading, choices: Choices, naming: Naming, gradebook: Sequence[Person]
+    ) -> ClassGrades:
+        """Grade the export of a lecture or homework, which says itself what counts and whose each file is."""
+        results, open_choices = self.results, []
+        if lecture.signature != "valid":
+            lecture = lecture.with_unsigned(choices.unsigned or 0)
+            results = [replace(each, signature=lecture.signature) for each in results]
+            if choices.unsigned is None:
+                open_choices.append(_ask_about_unsigned(self.inventory.gradings, naming.key))
+        results = list(map(lecture.attribute, self.inventory.traces, _signed(results, lecture.assignments)))
+        roster = naming.roster or lecture.namesakes
+        owned = owners_of(self.inventory, results, roster, gradebook, is_export=True)
+        naming = replace(naming, roster={**roster, **owned.people})
+        return ClassGrades(lecture.book(owned), naming, owned, lecture.assignments, {}, open_choices)
+
+    def _find_unsigned(self, key: bytes | None) -> Iterator[OpenChoice]:
+        """Ask about the work that can't be verified, unless its lesson has a percentage for that."""
+        lessons = {lesson for lesson, each in self.assignments.items() if each.rubric.unsigned is None}
+        files = [
+            source
+            for source, result in zip(self.inventory.traces, self.results, strict=True)
+            if result.verified and result.lesson in lessons and result.signature not in ("valid", "none")
+        ]
+        files += [
+            file
+            for file, found in self.attempts.items()
+            for name, own in found.items()
+            if name.rpartition("/")[0] in lessons and not all(each.is_signed for each in own)
+        ]
+        if files:
+            yield _ask_about_unsigned(files, key)
+
+    def _find_unused(self, choices: Choices, book: Book) -> Iterator[OpenChoice]:
+        """Ask about the scenarios and problems that count only by default, and that nobody has handed in."""
+        if not self.handed_in:
+            return
+        by_default = [each.assignment for each in book.sheets if not each.assignment.rubric.scenarios]
+        unused = {f"{each.lesson}/{one.id}" for each in by_default for one in each.scenarios} - set(self.handed_in)
+        if unused and not choices.scenarios:
+            yield OpenChoice("scenarios", Grades.unused_scenarios(len(unused)))
+        if choices.problems is None and any(each.problems for each in book.sheets) and not any(self.attempts.values()):
+            yield OpenChoice("problems", Grades.unused_problems(f"{choices.problem_percent:g}"))
 
 
-def scenario_names(assignments: Mapping[str, GradedLesson]) -> list[str]:
-    """Return the scenarios of all revisions, as LESSON/SCENARIO."""
-    names = (
-        f"{lesson}/{scenario.id}"
-        for lesson, assignment in assignments.items()
-        for revision in assignment.revisions
-        for scenario in revision.scenarios
-    )
-    return list(dict.fromkeys(names))
+def _ask_about_unsigned(files: Sequence[Source], key: bytes | None) -> OpenChoice:
+    return OpenChoice("unsigned", Grades.no_key() if key is None else Grades.unsigned_files(list_files(files)))
 
 
-def restrict(assignments: Mapping[str, GradedLesson], scenarios: Collection[str]) -> dict[str, GradedLesson]:
-    """Return the assignments with only some scenarios, each named as SCENARIO or LESSON/SCENARIO.
+def _signed(results: Sequence[Result], assignments: Mapping[str, GradedLesson]) -> list[Result]:
+    percents = {lesson: each.rubric.unsigned for lesson, each in assignments.items()}
+    return [apply_choice(each, percents.get(each.lesson)) for each in results]
 
-    A lesson without any of them is left out. Raises RubricError for an unknown name.
-    """
-    known = {name: name.rpartition("/") for name in scenario_names(assignments)}
-    ids = [scenario for _, _, scenario in known.values()]
-    if unknown := [name for name in scenarios if name not in known and name not in ids]:
-        raise RubricError(f"{unknown[0]!r} is not one of {', '.join(ids)}")
-    kept: dict[str, list[str]] = {}
-    for name, (lesson, _, scenario) in known.items():
-        if name in scenarios or scenario in scenarios:
-            kept.setdefault(lesson, []).append(scenario)
-    return {lesson: assignments[lesson].with_scenarios(each) for lesson, each in kept.items()}
+
+def _with_lessons(
+    traces: Sequence[tuple[str, Result]], assignments: Mapping[str, GradedLesson]
+) -> list[tuple[str, Result]]:
+    """Give each damaged file its student's lesson, or else the class's most common one, so that it gets a row."""
+    own = {student: result.lesson for student, result in traces if result.lesson in assignments}
+    usual = max(assignments, key=list(own.values()).count) if own else ""
+    return [
+        (student, replace(result, lesson=own.get(student, usual)))
+        if result.status == "unreadable" and not result.lesson
+        else (student, result)
+        for student, result in traces
+    ]

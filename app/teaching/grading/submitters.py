@@ -1,21 +1,21 @@
-"""Decides which files one student handed in, and reports where the evidence is ambiguous.
+"""Sorts the files of an upload by student, and finds the reasons to ask the instructor about that.
 
-Each file gets a name from the best evidence that it has. Files with the same name make one *bundle* unless something
-suggests two people. Bundles that may or may not be one student's make an *ambiguity*, which the instructor can decide.
+A file in one of the layout's entries is that entry's student's. Loose files are one student's only if they share a run,
+a browser or a signed participant, and don't have different names.
 """
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
-from pathlib import Path
+from dataclasses import dataclass, field, replace
+from functools import cached_property
 from typing import Final, Literal, TypeVar
 
 from app.learning.judging.results import Result
+from app.teaching.grading.choices import Choices, Layout
+from app.teaching.grading.layouts import Entry, bare_name, find_entries, suggest_layout
 from app.teaching.grading.naming import PSEUDONYM
-from app.teaching.grading.platforms import PlatformRecord, find_records
-from app.teaching.grading.sources import PAGE_SUFFIXES, Source
+from app.teaching.grading.sources import Source
 from app.teaching.grading.texts import Grades
 from app.teaching.roster_files.people import Person, called, name_words, plain
 
@@ -23,22 +23,8 @@ T = TypeVar("T")
 K = TypeVar("K", bound=Hashable)
 
 KnownBy = Literal["platform", "participant", "place"]
-Evidence = Literal["platform", "participant", "own folder", "only folder", "typed name", "file name"]
-EVIDENCE: Final[Sequence[Evidence]] = (
-    "platform",
-    "participant",
-    "own folder",
-    "only folder",
-    "typed name",
-    "file name",
-)
-"""The sources of a student's name, most reliable first."""
-WEAK_EVIDENCE: Final = ("typed name", "file name")
-"""Equal names from these sources don't make two bundles one student's."""
-COPY_SUFFIX: Final = re.compile(r"(trace)?[\W_]*((?<!\d)\d\d?\)?)?$")
-"""The ending that browsers and platforms give to a second copy. A longer number may be a student's ID."""
-MAX_NAMES_OF_ONE_STUDENT: Final = 4
-"""A folder with more names than this is a class's or a section's."""
+LAB_PREFIX: Final = "orbital-raft-"
+"""The start of the names that the lab gives to downloads. Such a name says nothing about the student."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -48,67 +34,56 @@ class Submitter:
     key: str
     person: Person
     known_by: KnownBy
+    written_name: str = field(default="", compare=False)
+    """The name in the files of a folder, which may be called by an identifier."""
 
 
-@dataclass(slots=True, frozen=True)
+@dataclass(frozen=True, eq=False)
 class _File:
-    """A file that was handed in, with the results of its traces."""
+    """A file that was handed in, with the results of its traces. `participant` is the signed one, if it has any."""
 
     source: Source
     results: Sequence[Result]
-    record: PlatformRecord | None
+    entry: Entry | None
+    participant: str
 
-    @property
-    def author(self) -> str:
-        return plain(self.source.author)
+    @cached_property
+    def scenarios(self) -> set[tuple[str, str]]:
+        return {(each.lesson, each.scenario) for each in self.results if each.scenario}
 
-    @property
-    def folder(self) -> tuple[str, str]:
-        return self.source.given, self.source.folder
+    @cached_property
+    def written_name(self) -> str:
+        """The name in the file: its signed participant, the name that was typed, or an unsigned participant."""
+        return self.participant or self.source.author or self.results[0].participant
 
-    @property
-    def participant(self) -> str:
-        """The participant that all of the file's traces name, or an empty string."""
-        names = {result.participant for result in self.results}
-        return names.pop() if len(names) == 1 else ""
+    @cached_property
+    def file_name(self) -> str:
+        """The name that the student gave the file."""
+        entry = self.entry
+        is_prefixed = entry is not None and entry.own_name and len(self.source.place) == len(entry.parent) + 1
+        return bare_name(entry.own_name if entry is not None and is_prefixed else self.source.file_name)
 
-    @property
-    def rooms(self) -> set[str]:
-        return {result.room for result in self.results} - {""}
+    @cached_property
+    def name(self) -> str:
+        """The name that is compared with those of other files. It is empty if the file has none of a student's."""
+        ids = {scenario for _, scenario in self.scenarios}
+        says_nothing = not ids or self.file_name in ids or self.file_name.startswith(LAB_PREFIX)
+        return plain(self.written_name or ("" if says_nothing else self.file_name))
 
-    @property
-    def name_in_path(self) -> str:
-        """The name in the file's name, such as `Ada` in `Ada.an-election`, or else that of the input."""
-        stem = re.sub(r"\.(zip|html?)$", "", self.source.stem, flags=re.IGNORECASE)
-        scenario = next((result.scenario for result in self.results if result.scenario), "")
-        if not scenario or scenario not in stem:
-            return stem
-        rest = COPY_SUFFIX.sub("", stem.replace(scenario, ""))
-        return rest.strip(" ._-") or Path(self.source.given).stem or stem
-
-    def is_related(self, other: _File) -> bool:
-        """Return whether two files share a run, or were saved in the same browser."""
-        return bool(self.rooms & other.rooms) or "" != self.source.browser == other.source.browser
-
-    def competes_with(self, other: _File) -> bool:
-        """Return whether two unrelated files have the same scenario, as those of two students would."""
-        ours, theirs = (
-            {(each.lesson, each.scenario) for each in file.results if each.scenario} for file in (self, other)
-        )
-        return bool(ours & theirs) and not self.is_related(other)
+    @cached_property
+    def links(self) -> set[tuple[str, str]]:
+        """The file's runs, browser and signed participant."""
+        found = {("browser", self.source.browser), ("participant", self.participant)}
+        return {link for link in found | {("run", each.room) for each in self.results} if link[1]}
 
 
 @dataclass(slots=True, eq=False)
 class Bundle:
-    """Files that are all one student's or one group's. They count for the student of the bundle numbered `joins`."""
+    """Files that something in them links. They count for the student of the bundle numbered `joins`."""
 
-    evidence: Evidence
-    name: str
     files: list[_File]
     number: int = 0
     joins: int = 0
-    is_first: bool = True
-    """Whether this is the first bundle with its name. Only that one keeps the name if they are separated."""
     submitters: list[Submitter] = field(default_factory=list)
 
     @property
@@ -117,167 +92,207 @@ class Bundle:
         return [file.source for file in self.files]
 
     @property
-    def record(self) -> PlatformRecord | None:
-        """The platform's record of the first file."""
-        return self.files[0].record
+    def first(self) -> _File:
+        """The file that says most about the student."""
+        return self.files[0]
 
     @property
     def is_late(self) -> bool:
         """Whether a platform has marked one of the files as late."""
-        return any(file.record is not None and file.record.is_late for file in self.files)
+        return any(file.entry is not None and file.entry.is_late for file in self.files)
 
-    def name_outside(self, source: Source) -> str:
-        """Return who seems to have handed in one of the files, whichever participant its traces name."""
-        return source.folder or source.author or next(each for each in self.files if each.source == source).name_in_path
+    @property
+    def scenarios(self) -> set[tuple[str, str]]:
+        """The lesson and ID of each scenario in the files."""
+        return {each for file in self.files for each in file.scenarios}
 
 
 @dataclass(slots=True, frozen=True)
 class Ambiguity:
-    """Bundles that may or may not be one student's, in the order of their numbers. A single one lacks a name."""
+    """Bundles that may or may not be one student's, in the order of their numbers."""
 
     says: str
     bundles: Sequence[Bundle]
 
 
-def find_submitters(
-    results: Mapping[Source, Sequence[Result]], metadata: Sequence[Source], joins: Mapping[int, int]
-) -> tuple[list[Bundle], list[Ambiguity]]:
-    """Sort the files that were handed in into bundles with their submitters, and return the ambiguities.
+@dataclass(slots=True, frozen=True)
+class Sorting:
+    """The files of an upload, sorted by a layout. The `doubts` are the reasons to ask, unless that was chosen."""
 
-    `joins` has the instructor's decisions. It maps a bundle's number to that of an earlier bundle of the same student,
-    or to itself. The numbers depend only on the files.
+    layout: Layout
+    bundles: Sequence[Bundle]
+    ambiguities: Sequence[Ambiguity]
+    doubts: Sequence[str]
+
+
+def sort_files(
+    results: Mapping[Source, Sequence[Result]], metadata: Sequence[Source], choices: Choices, *, is_export: bool = False
+) -> Sorting:
+    """Sort the files into bundles with their submitters. The numbers depend only on the files and the layout.
+
+    The participants in the export of a lecture or homework count as signed.
     """
-    records = find_records(list(results), metadata)
-    files = [_File(source, found, records.get(source)) for source, found in results.items()]
-    bundles: list[Bundle] = []
-    ambiguities: list[Ambiguity] = []
-    for group in sorted(_group_by_name(files), key=lambda each: EVIDENCE.index(each.evidence)):
-        parts = _split(group)
-        is_joined = group.evidence not in WEAK_EVIDENCE
-        for number, part in enumerate(parts, len(bundles)):
-            part.number, part.joins = number, len(bundles) if is_joined else number
-            part.is_first = part is parts[0] or not is_joined
-        if is_joined and len(parts) > 1:
-            has_several_names = len({file.author for file in group.files} - {""}) > 1
-            ambiguities.append(Ambiguity(Grades.names_differ() if has_several_names else Grades.unrelated(), parts))
-        bundles += parts
-    ambiguities += _compare([each for each in bundles if each.is_first])
+    sources = list(results)
+    participants = {source: _signed_participant(found, is_export=is_export) for source, found in results.items()}
+    layout, misfits = ("files", []) if is_export else suggest_layout(sources, metadata)
+    if layout == "folders" and all(participants.values()):
+        layout, misfits = "files", []
+    layout = choices.layout or layout
+    entries = find_entries(layout, sources, metadata)
+    files = [_File(source, found, entries.get(source), participants[source]) for source, found in results.items()]
+    bundles = _bundle(files)
+    ambiguities = [*_find_joined(bundles), *_find_separated(bundles, layout), *_find_nameless(bundles)]
     for bundle in bundles:
-        if 0 <= (chosen := joins.get(bundle.number, -1)) <= bundle.number:
+        if 0 <= (chosen := choices.joins.get(bundle.number, -1)) <= bundle.number:
             bundle.joins = chosen
-    _name_submitters(bundles)
-    return bundles, ambiguities
+    _name_submitters(bundles, layout)
+    if is_export:
+        return Sorting(layout, bundles, (), ())
+    if choices.layout is not None:
+        return Sorting(layout, bundles, ambiguities, ())
+    doubts = [Grades.misfits(list_files(misfits))] if misfits else []
+    if strangers := [file.source for file in files if _is_named_otherwise(file)]:
+        doubts.append(Grades.named_otherwise(list_files(strangers)))
+    for says, same in _grouped(ambiguities, lambda each: each.says).items():
+        examples = list_files([bundle.first.source for each in same for bundle in each.bundles])
+        doubts.append(Grades.with_files(says=says, files=examples))
+    return Sorting(layout, bundles, ambiguities, doubts)
 
 
-def _group_by_name(files: Sequence[_File]) -> list[Bundle]:
-    """Return the files that have the same name from the same kind of evidence."""
-    folders = _grouped((file for file in files if file.record is None), lambda file: file.folder)
-    of_one_student = {folder for folder, inside in folders.items() if _is_one_students(inside)}
-    participants = {(file.folder, file.participant) for file in files}
-    groups: dict[tuple[Evidence, Hashable], Bundle] = {}
-    for file in files:
-        folder = file.source.folder if file.folder in of_one_student else ""
-        evidence: Evidence
-        if file.record is not None:
-            evidence, name = "platform", " ".join(key for key, _ in file.record.students)
-        elif file.participant or (folder and (file.folder, folder) in participants):
-            evidence, name = "participant", file.participant or folder
-        elif folder:
-            evidence, name = "only folder" if file.source.is_in_only_folder else "own folder", folder
-        else:
-            evidence, name = ("typed name", file.source.author) if file.author else ("file name", file.name_in_path)
-        key = evidence, plain(name) if evidence == "typed name" else name
-        groups.setdefault(key, Bundle(evidence, name, [])).files.append(file)
-    return list(groups.values())
+def list_files(files: Sequence[Source], most: int = 4) -> str:
+    """Return the paths of the first few files."""
+    labels = list(dict.fromkeys(file.submitted.label for file in files))
+    return ", ".join(labels[:most] + ["…"] * (len(labels) > most))
 
 
-def _is_one_students(files: Sequence[_File]) -> bool:
-    """Return whether the files in a folder look like one student's. The only folder may as well be the class's."""
-    authors = {file.author for file in files} - {""}
-    if not files[0].source.is_in_only_folder:
-        return len(authors) <= 1
-    return not authors and not any(file.competes_with(other) for at, file in enumerate(files) for other in files[:at])
+def _signed_participant(results: Sequence[Result], *, is_export: bool) -> str:
+    names = {each.participant if is_export or each.signature == "valid" else "" for each in results}
+    return names.pop() if len(names) == 1 else ""
 
 
-def _split(group: Bundle) -> list[Bundle]:
-    """Divide the files with one name into bundles."""
-    parts: list[Bundle] = []
-    # A later file includes the runs of earlier ones, so beginning with it links them all.
-    for file in sorted(group.files, key=lambda each: (not each.author, -len(each.rooms))):
-        if (part := next((each for each in parts if _belongs(file, each)), None)) is None:
-            parts.append(part := Bundle(group.evidence, group.name, []))
-        part.files.append(file)
-    return parts
+def _owner(file: _File) -> tuple[str, ...]:
+    """Return the keys of the students of a file's entry, or nothing if it is loose."""
+    return tuple(key for key, _ in file.entry.students) if file.entry is not None else ()
 
 
-def _belongs(file: _File, bundle: Bundle) -> bool:
-    """Return whether a file is clearly from the same student as a bundle with the same name."""
-    first, is_related = bundle.files[0], any(map(file.is_related, bundle.files))
-    if file.record is not None and first.record is not None:
-        is_group = len(file.record.students) > 1
-        names_agree = is_group or file.author in ("", first.author)
-        return names_agree and (is_related or file.record.download == first.record.download)
-    if is_related or bundle.evidence == "typed name":
-        return is_related
-    if bundle.evidence == "participant" and file.folder == first.folder:
-        return True
-    if bundle.evidence == "only folder" and file.name_in_path != first.name_in_path:
-        return False
-    is_elsewhere = bundle.evidence == "own folder" and file.folder != first.folder
-    return not is_elsewhere and not any(map(file.competes_with, bundle.files))
+def _bundle(files: Sequence[_File]) -> list[Bundle]:
+    """Return the numbered bundles. Each joins the first bundle of its entry's student."""
+    bundles: dict[Bundle, None] = {}
+    holders: dict[Hashable, list[Bundle]] = {}
+    # The files with names come first, so that a file without one can't link two different names.
+    for file in sorted(files, key=lambda each: (not each.participant, not each.written_name, not each.name)):
+        links = sorted((_owner(file), link) for link in file.links)
+        linked = [each for link in links for each in holders.get(link, ()) if each in bundles]
+        name = file.name or next((each.first.name for each in linked), "")
+        bundle, *others = dict.fromkeys(each for each in linked if _can_join(file, name, each)) or [Bundle([])]
+        bundle.files += [*(one for each in others for one in each.files), file]
+        bundles[bundle] = None
+        for other in others:
+            del bundles[other]
+        for link in {(_owner(file), link) for each in (bundle.files if others else [file]) for link in each.links}:
+            holders.setdefault(link, []).append(bundle)
+    firsts: dict[tuple[str, ...], int] = {}
+    for number, bundle in enumerate(bundles):
+        owner = _owner(bundle.first)
+        bundle.number, bundle.joins = number, firsts.setdefault(owner, number) if owner else number
+    return list(bundles)
 
 
-def _compare(bundles: Sequence[Bundle]) -> Iterator[Ambiguity]:
-    """Yield the bundles that count as different students, but may be one."""
-    weak = [each for each in bundles if each.evidence in WEAK_EVIDENCE]
-    by_name = _grouped(((name, each) for each in bundles for name in _names_of(each)), lambda pair: pair[0])
-    namesakes = [[each for _, each in pairs] for pairs in by_name.values()]
-    by_room = _grouped(((room, each) for each in weak for room in _rooms_of(each)), lambda pair: pair[0])
-    in_folders = _grouped((each for each in weak if _may_be_in_own_folder(each)), lambda each: each.files[0].folder)
+def _can_join(file: _File, name: str, bundle: Bundle) -> bool:
+    return name == bundle.first.name and file.participant in ("", bundle.first.participant)
+
+
+def _find_joined(bundles: Sequence[Bundle]) -> Iterator[Ambiguity]:
+    """Yield the bundles that the layout gives to a single student, although they may be several students'."""
+    for owner, own in _grouped(bundles, lambda each: _owner(each.first)).items():
+        if len(owner) != 1:
+            continue
+        scenarios = [scenario for each in own for scenario in each.scenarios]
+        names = [each.first.name for each in own if each.first.name]
+        if len(set(names)) > 1:
+            yield Ambiguity(Grades.names_differ(), own)
+        elif len(names) > 1 or len(set(scenarios)) < len(scenarios):
+            yield Ambiguity(Grades.unrelated(), own)
+
+
+def _find_separated(bundles: Sequence[Bundle], layout: Layout) -> Iterator[Ambiguity]:
+    """Yield the bundles that count for different students, although they may be one student's."""
+    # Any file's name can look like one from Canvas. The other layouts tell students apart.
+    is_reliable = layout not in ("canvas", "files")
+    firsts = [each for each in bundles if each.joins == each.number]
+    names = _grouped(
+        ((name_words(person) or person.name, each) for each in firsts for person in _people(each.first)),
+        lambda pair: pair[0],
+    )
+    links = _grouped(
+        (
+            (link, bundles[each.joins])
+            for each in bundles
+            for file in each.files
+            for link in sorted(file.links)
+            if not is_reliable or file.entry is None or link[0] == "participant"
+        ),
+        lambda pair: pair[0],
+    )
+    namesakes = ([each for _, each in pairs] for pairs in names.values())
+    linked = ([each for _, each in pairs] for pairs in links.values())
     candidates = [
-        *((Grades.same_name(), each) for each in namesakes if not _are_distinct(each)),
-        *((Grades.shared_runs(), [each for _, each in pairs]) for pairs in by_room.values()),
-        *((Grades.shared_folder(), each) for each in in_folders.values() if len(each) <= MAX_NAMES_OF_ONE_STUDENT),
+        *((Grades.same_name(), each) for each in namesakes if not _are_told_apart(each, layout)),
+        *((Grades.shared_runs(), each) for each in linked),
     ]
-    reported: set[tuple[Bundle, ...]] = set()
+    reported: set[frozenset[Bundle]] = set()
     for says, found in candidates:
-        if len(found) > 1 and tuple(found) not in reported:
-            reported.add(tuple(found))
-            yield Ambiguity(says, found)
-    for each in weak:
-        if each.evidence == "file name" and each.sources[0].file_name.endswith(PAGE_SUFFIXES) and each.files[0].rooms:
-            yield Ambiguity(Grades.no_name(), [each])
+        if len(distinct := frozenset(found)) > 1 and distinct not in reported and not _are_participants(found):
+            reported.add(distinct)
+            yield Ambiguity(says, sorted(distinct, key=lambda each: each.number))
 
 
-def _names_of(bundle: Bundle) -> set[Hashable]:
-    """Return a bundle's name and the one that is typed on it, without case, accents and word order."""
-    names = [person.name for _, person in bundle.record.students] if bundle.record is not None else [bundle.name]
-    return {name_words(Person(name)) or name for name in (*names, bundle.files[0].author) if name}
+def _find_nameless(bundles: Sequence[Bundle]) -> Iterator[Ambiguity]:
+    """Yield the loose files without a name in them, and those that they could complete.
+
+    A trace has one scenario, so a student may need several. That is clear only if everybody has handed in the same.
+    """
+    loose = [each for each in bundles if each.first.entry is None and each.scenarios]
+    nameless = {frozenset(each.scenarios) for each in loose if not each.first.written_name}
+    if len(nameless) > 1 or (nameless and any(each.first.written_name for each in loose)):
+        found = [each for each in loose if not each.first.written_name or any(map(each.scenarios.isdisjoint, nameless))]
+        yield Ambiguity(Grades.no_names(), found)
 
 
-def _rooms_of(bundle: Bundle) -> set[str]:
-    return {room for file in bundle.files if file.author for room in file.rooms}
+def _are_told_apart(namesakes: Sequence[Bundle], layout: Layout) -> bool:
+    """Return whether these are different students in one download that lists them."""
+    files = [each.first for each in namesakes]
+    parents = {file.entry.parent if file.entry is not None else None for file in files}
+    return layout in ("moodle", "gradescope") and len(parents) == 1 and None not in parents
 
 
-def _may_be_in_own_folder(bundle: Bundle) -> bool:
-    source = bundle.files[0].source
-    return bool(source.folder) and not (source.is_in_only_folder and source.author)
+def _are_participants(bundles: Sequence[Bundle]) -> bool:
+    """Return whether the server has signed these as different students', such as those who followed one lecture."""
+    names = [each.first.participant for each in set(bundles)]
+    return all(names) and len(set(names)) == len(names)
 
 
-def _are_distinct(namesakes: Sequence[Bundle]) -> bool:
-    """Return whether one reliable source tells all these bundles apart."""
-
-    def origin(bundle: Bundle) -> Hashable:
-        # Moodle numbers the students of each assignment anew.
-        record = bundle.record
-        return record.download if record and not record.students[0][1].has_identifier else bundle.evidence
-
-    return namesakes[0].evidence not in WEAK_EVIDENCE and len(set(map(origin, namesakes))) == 1
+def _is_named_otherwise(file: _File) -> bool:
+    """Return whether a file seems to be from Canvas, but the name in front has no word of the name in the file."""
+    person = _people(file)[0]
+    if not person.canvas_id or not file.written_name or PSEUDONYM.fullmatch(file.written_name):
+        return False
+    return not any(word in part for word in name_words(Person(file.written_name)) for part in name_words(person))
 
 
-def _name_submitters(bundles: Sequence[Bundle]) -> None:
+def _people(file: _File) -> list[Person]:
+    if file.entry is not None:
+        return [person for _, person in file.entry.students]
+    return [Person(file.written_name or file.file_name)]
+
+
+def _name_submitters(bundles: Sequence[Bundle], layout: Layout) -> None:
     """Set each bundle's submitters. A name that another student has too is followed by the path of a file."""
-    own = {each: _own_submitters(each) for each in bundles if each.joins == each.number}
+    own, owners = {}, set()
+    for bundle in (each for each in bundles if each.joins == each.number):
+        # A bundle that the instructor has separated from its entry is loose.
+        own[bundle] = _submitters(bundle.first, layout, is_loose=_owner(bundle.first) in owners)
+        owners.add(_owner(bundle.first))
     namesakes = _grouped((each for found in own.values() for each in found), lambda each: plain(each.person.name))
     has_several_inputs = len({source.given for each in bundles for source in each.sources}) > 1
     for bundle in bundles:
@@ -286,25 +301,20 @@ def _name_submitters(bundles: Sequence[Bundle]) -> None:
             continue
         first = (found := own[bundle])[0]
         if first.known_by == "place" and len(namesakes[plain(first.person.name)]) > 1:
-            source = bundle.sources[0]
+            source = bundle.first.source
             path = "/".join(source.place) if has_several_inputs else source.label
-            found = [Submitter(f"{first.key} ({path})", first.person, "place")]
+            found = [replace(first, key=f"{first.key} ({path})")]
         bundle.submitters = found
 
 
-def _own_submitters(bundle: Bundle) -> list[Submitter]:
-    if bundle.is_first and bundle.record is not None:
-        return [Submitter(key, person, "platform") for key, person in bundle.record.students]
-    if bundle.is_first and bundle.evidence == "participant":
-        return [participant_called(bundle.name)]
-    file = bundle.files[0]
-    name = bundle.name if bundle.is_first else file.source.author or file.participant or file.name_in_path
-    return [Submitter(name, called(name), "place")]
-
-
-def participant_called(name: str) -> Submitter:
-    """Return the student that a trace of a lecture or homework names."""
-    return Submitter(name, Person(name) if PSEUDONYM.fullmatch(name) else called(name), "participant")
+def _submitters(file: _File, layout: Layout, *, is_loose: bool) -> list[Submitter]:
+    if file.entry is None or is_loose:
+        name = file.written_name or file.file_name
+        person = Person(name) if PSEUDONYM.fullmatch(name) else called(name)
+        return [Submitter(name, person, "participant" if file.participant else "place")]
+    if layout == "folders":
+        return [Submitter(person.name, person, "place", file.written_name) for _, person in file.entry.students]
+    return [Submitter(key, person, "platform") for key, person in file.entry.students]
 
 
 def _grouped(items: Iterable[T], key: Callable[[T], K]) -> dict[K, list[T]]:

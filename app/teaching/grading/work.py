@@ -9,6 +9,7 @@ from concurrent.futures import Executor, Future, ProcessPoolExecutor
 from concurrent.futures.process import BrokenProcessPool
 from contextlib import suppress
 from dataclasses import replace
+from functools import lru_cache
 from multiprocessing import get_context
 from typing import Final, NamedTuple
 
@@ -61,6 +62,20 @@ def _header_of(trace: bytes) -> Header | None:
         return read_header(text_of(trace).lstrip().partition("\n")[0])
     except TextError:
         return None
+
+
+def read_all(grader: Grader, sources: Sequence[Source]) -> list[Result]:
+    """Return what each trace says about itself, with its signature checked. This is fast, since nothing is replayed."""
+    results: list[Result] = []
+    read = lru_cache(maxsize=1)(Source.read)
+    for source in sources:
+        try:
+            content = read(source.submitted)
+            content = traces_in(content)[source.branch] if source.is_in_page else content
+            results.append(grader.read(source.name, content, _signature_of(grader, source, content))[0])
+        except Exception as error:  # noqa: BLE001 - as in `grade_one`
+            results.append(_failure(source.name, error))
+    return results
 
 
 def grade_all(
@@ -117,7 +132,7 @@ def _on_executor(
 def _read(grader: Grader, source: Source) -> _Trace | Result:
     try:
         content = source.read()
-        return _Trace(source.name, content, grader.signature_of(content))
+        return _Trace(source.name, content, _signature_of(grader, source, content))
     except Exception as error:  # noqa: BLE001 - reported in the result, so other students are still graded
         return _failure(source.name, error)
 
@@ -146,9 +161,16 @@ def _grade_batch(sources: Sequence[Source]) -> list[Result]:
 def grade_one(grader: Grader, source: Source) -> Result:
     """Grade one source, turning any exception into a result so that the others are still graded."""
     try:
-        return grader.grade(source.name, source.read())
+        content = source.read()
+        return grader.grade(source.name, content, _signature_of(grader, source, content))
     except Exception as error:  # noqa: BLE001 - reported in the result, so other students are still graded
         return _failure(source.name, error)
+
+
+def _signature_of(grader: Grader, source: Source, content: bytes) -> Signature:
+    """Check a trace's signature, and that of the file it is in. Files of version 0.11.0 and earlier have none."""
+    is_edited = grader.key is not None and source.signature and not source.is_signed_by(grader.key)
+    return "wrong" if is_edited else grader.signature_of(content)
 
 
 def _failure(name: str, error: Exception) -> Result:

@@ -199,4 +199,4 @@ def _book(lecture: _Lecture, grader: Grader) -> Book:
         path.write_bytes(lecture.traces)
         inventory = take_inventory([str(path)])
         results = grade_all(grader, inventory.traces, workers=1)
-    return lecture.grading.book(owners_of(inventory, results, lecture.people), lecture.lost)
+    return lecture.grading.book(owners_of(inventory, results, lecture.people, is_export=True), lecture.lost)

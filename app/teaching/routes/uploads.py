@@ -33,7 +33,7 @@ LIMITS: Final = {
 }
 """The limits that the page states and observes."""
 
-Choices = Annotated[jobs.Choices, Query()]
+ChoicesQuery = Annotated[jobs.ChoicesQuery, Query()]
 
 
 class AnnouncedFile(Body):
@@ -102,18 +102,18 @@ def uploads_router(context: Context) -> APIRouter:
         return JSONResponse({})
 
     @router.get("/api/uploads/{identity}/grades")
-    async def grades(request: Request, identity: str, choices: Choices) -> Response:
+    async def grades(request: Request, identity: str, query: ChoicesQuery) -> Response:
         """Return the points of each student in each scenario."""
         tag = context.words(request).tag
         lessons = [each.translations[tag] for each in context.catalogue.working if tag in each.translations]
         titles = {f"{one.id}/{each.id}": (one.title, each.title) for one in lessons for each in one.scenarios}
-        content = await uploads.run(find(request, identity), jobs.grades, choices, tag, titles)
+        content = await uploads.run(find(request, identity), jobs.grades, query.choices, tag, titles)
         return Response(content, media_type="application/json", headers=NO_STORE)
 
     @router.get("/api/uploads/{identity}/report/{number}", response_class=HTMLResponse)
-    async def report(request: Request, identity: str, number: int, choices: Choices) -> HTMLResponse:
+    async def report(request: Request, identity: str, number: int, query: ChoicesQuery) -> HTMLResponse:
         """Return a student's report."""
-        return _standalone(await uploads.run(find(request, identity), jobs.report, choices, number))
+        return _standalone(await uploads.run(find(request, identity), jobs.report, query.choices, number))
 
     @router.get("/api/uploads/{identity}/runs/{digest}", response_class=HTMLResponse)
     async def replay(request: Request, identity: str, digest: str) -> HTMLResponse:
@@ -121,11 +121,11 @@ def uploads_router(context: Context) -> APIRouter:
         return _standalone(await uploads.run(find(request, identity), jobs.run_page, digest))
 
     @router.post("/api/uploads/{identity}/export")
-    async def export(request: Request, identity: str, choices: Choices) -> JSONResponse:
+    async def export(request: Request, identity: str, query: ChoicesQuery) -> JSONResponse:
         """Return the grades as a file."""
         upload = find(request, identity)
         wanted = await auth.body(request, ExportRequest, 2 * MAX_TABLE_BYTES)
-        file = await uploads.run(upload, jobs.exported_file, choices, wanted, context.words(request).tag)
+        file = await uploads.run(upload, jobs.exported_file, query.choices, wanted, context.words(request).tag)
         return JSONResponse(file, headers=NO_STORE)
 
     return router

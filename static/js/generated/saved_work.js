@@ -4,7 +4,7 @@
  * A scenario in the file, with the points that a grader gives it.
  *
  * `trace` is the index of its best trace. Unless it `is_signed`, another computer has made or changed some of its
- * traces, so a grader with this server's key refuses those.
+ * traces or answers, so a grader with this server's key can't verify those.
  * @typedef {object} SavedScenario
  * @property {string} id
  * @property {string} title

@@ -53,6 +53,7 @@
  * @property {boolean} is_late
  * @property {number} points
  * @property {number} problems
+ * @property {boolean} has_unsigned_answers
  * @property {{[key: string]: ScenarioGrade}} scenarios
  */
 
@@ -92,18 +93,29 @@
  */
 
 /**
+ * A parameter of the query that the instructor has yet to choose, and one reason for that.
+ * @typedef {object} OpenChoice
+ * @property {"layout"|"unsigned"|"scenarios"|"problems"} choice
+ * @property {string} says
+ */
+
+/**
  * The grades of an upload. The questions with the most wrong answers come first.
  *
- * `has_unsigned` says that the check of a signature has failed. An upload that `is_export` of a lecture or homework
- * says itself what counts. `problems` is the maximum for generated problems. If some
- * file `has_attempts` at those, they give `problem_percent` of the points.
+ * The `layout` is only a suggestion if it's among the `open_choices`, and then there are no `students`. `has_unsigned`
+ * says that some work can't be verified. An upload that `is_export` of a lecture or homework says itself what counts.
+ * If a scenario that counts `has_problems`, those give `problem_percent` of the points, and `problems` at most.
+ * `has_attempts` says that some file has answers to them.
  * @typedef {object} UploadGrades
+ * @property {"canvas"|"moodle"|"gradescope"|"folders"|"files"|null} layout
+ * @property {OpenChoice[]} open_choices
  * @property {ScenarioColumn[]} scenarios
  * @property {GradedStudent[]} students
  * @property {number} possible
  * @property {number} problems
  * @property {number} problem_percent
  * @property {boolean} has_attempts
+ * @property {boolean} has_problems
  * @property {MissedQuestion[]} questions
  * @property {UnusedFile[]} unused
  * @property {AmbiguousFiles[]} ambiguities

@@ -35,6 +35,8 @@
  * @property {Demonstration[]} demonstrations
  * @property {Part} [proof] a puzzle in which the student can prove the answer
  * @property {Part|null} next_part
+ * @property {import("../room/saved_attempts.js").SavedAttempt} [attempt] the finished attempt, if it is part of the
+ *   work on a scenario
  * @property {{lesson: string, id: string, title: string, path?: string}|null} [scenario] the scenario that teaches the
  *   rule. In an assignment, `path` leads to the assignment's copy.
  */

@@ -15,6 +15,8 @@ const MAX_PER_SCENARIO = 20;
  * @property {{digest: string, response: unknown}[]} answers
  * @property {boolean} correct
  * @property {number} at_s
+ * @property {string} [previous]
+ * @property {string} [signature]
  */
 
 /**
@@ -34,6 +36,15 @@ const attemptsIn = (list) => Array.isArray(list) ? list.filter(isAttempt) : [];
  */
 export const readAttempts = (name) =>
   attemptsIn(readJson(KEY)).filter(({ scenario }) => `${scenario}/`.startsWith(`${name}/`));
+
+/**
+ * Return what ties a new attempt to the earlier ones of its scenario. No signature matches an unsigned one.
+ * @param {string} scenario
+ */
+export function lastSignature(scenario) {
+  const last = readAttempts(scenario).at(-1);
+  return last ? last.signature || "unsigned" : "";
+}
 
 /**
  * Add new attempts, or those of a file. A problem that has an attempt already keeps it.

@@ -79,7 +79,7 @@ function problemLine(lesson, { id, has_problem }) {
   const values = { right: attempts.filter(({ correct }) => correct).length, count: attempts.length };
   const says = attempts.length > 0
     ? t("Problems: {right} of {count} right", values)
-    : t("You haven't answered this scenario's problem yet. It may be graded too.");
+    : t("You haven't answered this scenario's problem yet. Problems usually give most of the points.");
   return has_problem && html`<p class="muted">${says}</p>`;
 }
 
@@ -191,7 +191,7 @@ export async function showSaveDialog(lesson, page, current) {
   await run(async () => {
     traces = await collectTraces(lesson, current);
     lost = countLost(lesson, traces);
-    if (traces.size > 0) work = await packWork([...traces.values()].flat());
+    if (traces.size > 0) work = await packWork([...traces.values()].flat(), { attempts: readAttempts(lesson) });
   });
 }
 

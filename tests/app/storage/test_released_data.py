@@ -55,6 +55,7 @@ def test_rooms_class_and_homework_survive_an_edit_of_every_scenario(expected, ed
 
 def test_traces_get_the_same_grades_before_and_after_an_edit(expected, edited_lessons, tmp_path, capsys):
     command = ["grade", str(tmp_path / "traces"), "--key", str(tmp_path / "data" / "signing.key")]
+    command += ["--from=folders", "--problems=0"]
     for lessons in ([], ["--lessons-dir", str(edited_lessons)]):
         assert main([*command, *lessons, "--format", "json", "--names", "--workers", "1"]) == 0
         sheets = json.loads(capsys.readouterr().out)["students"]

@@ -114,7 +114,7 @@ def test_answers_after_a_jump_a_skip_or_a_new_start_keep_their_points(release, e
 
 def check_attempts_and_unsigned_room(expected, admin, folder, capsys):
     """Check the answers to problems in saved work, and that a run from an unsigned trace stays unsigned."""
-    options = "--scenarios=an-election", "--problems=80", "--format=json", "--data-dir", str(folder / "data")
+    options = "--scenarios=an-election", "--unsigned=100", "--format=json", "--data-dir", str(folder / "data")
     assert main(["grade", str(folder / "with-problems"), *options]) == 0
     [sheet] = json.loads(capsys.readouterr().out)["students"]
     assert [sheet["score"], sheet["possible"]] == expected["with_problems"] == [20, 75]

@@ -118,7 +118,7 @@ def test_grade_finds_the_revision_in_the_data_folder(serve, lessons, tmp_path, c
 
     data = "--data-dir", str(served.data_folder())
     assert graded(*data) == (2, "")
-    for score, reason in (graded(), graded(*data, "--lesson", LESSON, "--revision", "current")):
+    for score, reason in (graded("--unsigned=100"), graded(*data, "--lesson", LESSON, "--revision", "current")):
         assert score == 0
         assert "recorded with a different revision of the lesson" in reason
 

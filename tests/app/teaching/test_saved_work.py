@@ -3,6 +3,7 @@
 import os
 import subprocess
 import sys
+from dataclasses import asdict
 from itertools import count
 from zipfile import ZipFile
 
@@ -105,12 +106,12 @@ def test_the_points_of_the_file_never_fall_and_all_graders_agree(served, seed, t
                 run.hand_in()
             assert run.saved_points == sorted(run.saved_points)
         expected[name] = {run.scenario.id: run.points for run in runs}
-        more = {"browser": f"b{number}", "attempts": [attempt(number)]}
+        more = {"browser": f"b{number}", "attempts": [asdict(attempt(number))]}
         saved = save(runs[0].person, [trace for run in runs for trace in run.traces], name, **more)
         assert {each["id"]: each["points"] for each in saved["scenarios"]} == expected[name]
         (folder / f"{name} - {saved['title']}.html").write_text(saved["page"], encoding="utf-8")
 
-    by_command = grade(folder, capsys, tmp_path / "data")
+    by_command = grade(folder, capsys, tmp_path / "data", "--problems=0")
     assert {name: {each: points[each] for each in SCENARIOS} for name, points in by_command.items()} == expected
     totals, teacher = {name: sum(points.values()) for name, points in expected.items()}, instructor(served)
     files = {each.name: each.read_bytes() for each in sorted(folder.iterdir())}
@@ -150,16 +151,21 @@ def test_a_file_counts_for_its_name_unless_it_is_in_a_students_own_folder(served
     student.do(student.play)
     pages = {name: save(student.person, student.traces, name)["page"] for name in ("Ada O'Neil", "Ben", "")}
     layouts = [
-        ({"week 3/a.html": "Ada O'Neil"}, ["Ada O'Neil"]),
-        ({"one/a.html": "Ada O'Neil", "one/b.html": "Ben", "two/c.html": "Ben"}, ["Ada O'Neil", "Ben", "two"]),
-        ({"S1/a.html": "Ben", "S1/b.html": "", "S2/a.html": "Ben"}, ["S1", "S2"]),
-        ({"Cleo.html": "", "b.html": "Ben"}, ["Ben", "Cleo"]),
+        ({"week 3/a.html": "Ada O'Neil"}, [], ["Ada O'Neil"]),
+        ({"S1/a.html": "Ben", "S2/a.html": "Ben"}, [], ["S1", "S2"]),
+        (
+            {"one/a.html": "Ada O'Neil", "one/b.html": "Ben", "two/c.html": "Ben"},
+            ["--from=files"],
+            ["Ada O'Neil", "Ben"],
+        ),
+        ({"S1/a.html": "Ben", "S1/b.html": "", "S2/a.html": "Ben"}, ["--from=folders"], ["S1", "S2"]),
+        ({"Cleo.html": "", "b.html": "Ben"}, ["--from=files"], ["Ben", "Cleo"]),
     ]
-    for files, students in layouts:
+    for files, options, students in layouts:
         with ZipFile(tmp_path / "class.zip", "w") as archive:
             for path, name in files.items():
                 archive.writestr(path, pages[name])
-        assert list(grade(tmp_path / "class.zip", capsys, tmp_path / "data")) == students
+        assert list(grade(tmp_path / "class.zip", capsys, tmp_path / "data", *options)) == students
 
 
 def test_homework_takes_the_assigned_scenarios_of_a_file_and_offers_its_own(served):

@@ -1,14 +1,13 @@
 """The routes behind the page Grade traces give the grades of `orbital-raft grade`."""
 
 import io
-import os
 import zipfile
 from hashlib import sha256
 
 import pytest
 
 from app.cli import main
-from app.teaching.grading.uploads import files, registry
+from app.teaching.grading.uploads import files
 from tests.app.classmates import instructor, person
 from tests.grading.sessions import FIRST, LESSON, changed, current_session, signed, wrong
 from tests.grading.uploads import PART, export, upload
@@ -52,10 +51,14 @@ def test_an_upload_gets_the_grades_and_files_of_the_command(served, tmp_path, ca
     path = upload(teacher, {"submissions.zip": content})
 
     grades = teacher.ask("GET", f"{path}/grades")
+    assert (grades["layout"], grades["students"], grades["possible"]) == ("canvas", [], 705)
+    assert {each["choice"] for each in grades["open_choices"]} == {"layout", "unsigned", "scenarios", "problems"}
+    assert teacher.ask("POST", f"{path}/export", {"form": "csv"}, 409)["where"] == "layout"
+    only_first = f"layout=canvas&problems=0&scenario={LESSON}/{FIRST}"
+    grades = teacher.ask("GET", f"{path}/grades?{only_first}")
     assert points_in(grades) == ({"ada": 15, "ben": 14, "cleo": 0, "dev": 0}, 15)
     counted = {each["id"]: (each["students"], each["counts"]) for each in grades["scenarios"] if each["students"]}
     assert counted == {f"{LESSON}/{FIRST}": (4, True), f"{LESSON}/{SECOND}": (1, False)}
-    assert "timeouts” isn't selected, so it earns no points for the 1 student who handed it in." in grades["notes"][0]
     assert grades["students"][3]["scenarios"][f"{LESSON}/{FIRST}"]["notes"][0].startswith(
         "Not verified: the trace is unsigned"
     )
@@ -68,7 +71,7 @@ def test_an_upload_gets_the_grades_and_files_of_the_command(served, tmp_path, ca
     ((answer,),) = (each["wrong"] for each in grades["questions"])
     assert answer["replay"] == sha256(signed(first_try, key).strip()).hexdigest()
     cell = grades["students"][answer["student"]]["scenarios"][f"{LESSON}/{FIRST}"]
-    report = teacher.client.get(f"{path}/report/{cell['report']}").text
+    report = teacher.client.get(f"{path}/report/{cell['report']}?{only_first}").text
     assert f'href="../runs/{cell["replay"]}#event=' in report
     assert cell["replay"] != answer["replay"]
 
@@ -77,8 +80,7 @@ def test_an_upload_gets_the_grades_and_files_of_the_command(served, tmp_path, ca
     assert (chinese["lesson"], chinese["title"]) == (translated.title, translated.scenario(FIRST).title)
     assert chinese["title"] != grades["scenarios"][0]["title"]
 
-    only_first = f"scenario={LESSON}/{FIRST}"
-    for query, unsigned in {"": 0, "unsigned=40": 6, "signatures=ignore": 15}.items():
+    for query, unsigned in {"": 0, "unsigned=40": 6, "unsigned=100": 15}.items():
         found = points_in(teacher.ask("GET", f"{path}/grades?{only_first}&{query}"))
         assert found == ({"ada": 15, "ben": 14, "cleo": unsigned, "dev": unsigned}, 15)
 
@@ -89,14 +91,15 @@ def test_an_upload_gets_the_grades_and_files_of_the_command(served, tmp_path, ca
     options = {"--key": "key", "--roster": "roster.csv", "--rubric": "rubric.yaml"}
     command = [f"{option}={tmp_path / name}" for option, name in options.items()]
     command += [str(tmp_path / "submissions.zip"), "--names", "--workers=1", "--lesson", LESSON, "--scenarios", FIRST]
-    assert main(["grade", *command, "--format", "json"]) == 0
+    assert main(["grade", *command, "--from=canvas", "--problems=0", "--format", "json"]) == 0
     assert export(teacher, path, f"{only_first}&unsigned=40", "json", roster=roster).decode() == capsys.readouterr().out
+    only_first += "&unsigned=0"
     assert b"ada,S1,ada@example.edu,34," in export(
         teacher, path, f"{only_first}&scenario={SECOND}", "moodle-csv", roster=roster, keep_higher=False
     )
-    refused = teacher.ask("POST", f"{path}/export", {"form": "moodle-csv"}, 422)
+    refused = teacher.ask("POST", f"{path}/export?{only_first}", {"form": "moodle-csv"}, 422)
     assert (refused["code"], refused["needs"]) == ("bad_export", "gradebook")
-    reports = zipfile.ZipFile(io.BytesIO(export(teacher, path, "", "html")))
+    reports = zipfile.ZipFile(io.BytesIO(export(teacher, path, only_first, "html")))
     assert reports.namelist() == ["ada.html", "ben.html", "cleo.html", "dev.html"]
 
     stranger = person(served)
@@ -119,7 +122,7 @@ def test_files_are_refused_before_they_are_sent_and_deleted_when_they_expire(ser
         ("video.mp4", "Refused: the file is larger than 32 MB."),
         ("more.zip", "Refused: with this file, the upload would be larger than 512 MB."),
     ]
-    assert sorted(each.name for each in folder.rglob("*") if each.is_file()) == ["ada.jsonl", "all.zip"]
+    assert sorted(each.name for each in folder.glob("*/upload/**/*") if each.is_file()) == ["ada.jsonl", "all.zip"]
 
     path = f"/api/uploads/{status['id']}"
     for place, expected in (("0", 200), ("0", 200), ("0?offset=2", 409), ("2?offset=1", 409), ("1", 409)):
@@ -127,11 +130,11 @@ def test_files_are_refused_before_they_are_sent_and_deleted_when_they_expire(ser
     assert teacher.refused("POST", f"{path}/start", {}) == (409, "incomplete")
     assert teacher.refused("GET", f"{path}/grades") == (409, "not_graded")
 
-    # A killed server has left one folder long ago, and another server on this machine is using the other.
-    for name in ("left", "in-use"):
-        (folder / name).mkdir()
-    os.utime(folder / "left", (0, status["expires_at"] - 2 * registry.KEEP_S - 1))
+    # A killed server has just left one folder, and another server on this machine is using the other.
+    (folder / "left" / files.INNER_FOLDER).mkdir(parents=True)
+    in_use = files.UploadedFiles(folder / "in-use", [("ada.jsonl", 1)])
     uploads.find(status["id"]).expires_at = 0
     assert teacher.refused("GET", path) == (404, "unknown_upload")
     served.run(uploads.tidy())
     assert [each.name for each in folder.iterdir()] == ["in-use"]
+    in_use.delete()

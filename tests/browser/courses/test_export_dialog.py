@@ -27,6 +27,8 @@ def test_dialog_asks_for_the_gradebook_the_column_and_the_maximum(page, server, 
     with page.expect_file_chooser() as chooser:
         page.get_by_role("button", name="Choose a folder").click()
     chooser.value.set_files(folder)
+    page.get_by_role("button", name="Count only what was handed in").click()
+    expect(page.get_by_role("columnheader", name="Total")).to_contain_text("of 15")
     page.get_by_role("button", name="Other formats").click()
 
     dialog = page.get_by_role("dialog")

@@ -30,6 +30,13 @@ def test_from_the_home_page_to_a_csv_and_a_wrong_answer(page, server, tmp_path):
     with page.expect_file_chooser() as chooser:
         page.get_by_role("button", name="Choose a folder").click()
     chooser.value.set_files(tmp_path)
+    expect(page.get_by_text("nothing else shows that they're from one student. Files: a.html, b.html")).to_be_visible()
+    expect(page.get_by_role("button", name="Download CSV")).to_be_disabled()
+    page.get_by_role("button", name="Loose files").click()
+    expect(page.get_by_label("The files are arranged as")).to_have_value("files")
+    page.get_by_role("button", name="Count only what was handed in").click()
+    expect(page.get_by_role("columnheader", name="Total")).to_contain_text("of 34")
+    page.get_by_role("checkbox", name="Split votes").uncheck()
     expect(page.get_by_role("rowheader", name="Wei (b.html)")).to_be_visible()
     page.get_by_label("Whose file is b.html?").select_option(label="The same student as a.html")
     expect(page.get_by_role("rowheader", name="Wei")).to_have_count(1)
@@ -43,13 +50,13 @@ def test_from_the_home_page_to_a_csv_and_a_wrong_answer(page, server, tmp_path):
         page.get_by_role("button", name="Download CSV").click()
     rows = [line.split(",") for line in download.value.path().read_text(encoding="utf-8-sig").splitlines()[1:]]
     assert {row[0]: row[-2] for row in rows} == {"Ada": "15", "Ben": "11", "Cleo": "0", "Wei": "15"}
-    expect(page.get_by_role("listitem").filter(has_text="Cleo.trace.jsonl")).to_contain_text("does not match")
+    expect(page.locator(".unused").filter(has_text="Cleo.trace.jsonl")).to_contain_text("does not match")
     assert violations_in_both_themes(page) == []
 
-    page.get_by_label("Unsigned files earn").select_option("unchecked")
-    page.get_by_label("Split votes").check()
+    page.get_by_label("Unsigned files earn").select_option("all")
+    page.get_by_role("checkbox", name="Split votes").check()
     page.reload()
-    expect(page.get_by_role("button", name="Cleo, Leader election: 15")).to_be_visible()
+    expect(page.get_by_role("button", name="Cleo, Leader election: 15, unsigned")).to_be_visible()
     expect(page.get_by_role("columnheader", name="Total")).to_contain_text("of 34")
 
     page.get_by_role("button", name="Ben, Leader election: 11").click()

@@ -25,7 +25,7 @@ def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
         (folder / f"{name}.trace.jsonl").write_bytes(content)
     (folder / "signing.key").write_bytes(KEY)
     out = str(folder / "reports")
-    options = ["--names", "--data-dir", str(folder), "--format", "html", "--replays", "--out", out]
+    options = ["--names", "--problems=0", "--data-dir", str(folder), "--format", "html", "--replays", "--out", out]
     assert main(["grade", *(str(folder / f"{name}.trace.jsonl") for name in traces), "--lesson", LESSON, *options]) == 0
     return folder / "reports"
 
@@ -97,7 +97,22 @@ def test_names_are_html_escaped(page: Page, tmp_path: Path) -> None:
     name = '<img src=x onerror="document.title=1">'
     (tmp_path / "a.jsonl").write_bytes(signed(session(participant=name)))
     out = tmp_path / "report.html"
-    assert main(["grade", str(tmp_path / "a.jsonl"), "--names", "--format", "html", "--out", str(out)]) == 0
+    assert (
+        main(
+            [
+                "grade",
+                str(tmp_path / "a.jsonl"),
+                "--names",
+                "--problems=0",
+                "--unsigned=100",
+                "--format",
+                "html",
+                "--out",
+                str(out),
+            ]
+        )
+        == 0
+    )
     page.goto(out.as_uri())
     expect(page.get_by_role("heading", level=1)).to_have_text(name)
     expect(page).to_have_title(f"Report, {name} | Orbital Raft")

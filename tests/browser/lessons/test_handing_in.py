@@ -4,10 +4,12 @@ import re
 
 from playwright.sync_api import expect
 
+from app.cli import main
 from app.cli.sheets.reader import Reader
 from app.teaching.autograders.package import grade_package
 from tests.browser.class_states import ask
 from tests.browser.lab import Lab
+from tests.browser.practice import ProblemPage
 from tests.grading.archives import grade
 from tests.grading.gradescope import Autograder
 from tests.grading.sessions import assignment, the_scenario
@@ -44,7 +46,7 @@ def test_the_saved_work_of_the_game_on_flp_earns_the_points_of_the_lab(new_conte
     assert page.evaluate(POINTS) == 13
 
     (tmp_path / "gradescope").mkdir()
-    autograder = Autograder(tmp_path / "gradescope", grade_package(assignment(LESSON)))
+    autograder = Autograder(tmp_path / "gradescope", grade_package(assignment(LESSON).with_unsigned(100)))
     expect(page.get_by_role("button", name="Save my work")).to_be_visible()
     # The branch of the first step has hardly any of the points.
     page.get_by_role("link", name=re.compile("^Step 1:")).click()
@@ -125,6 +127,16 @@ def test_the_first_answer_survives_a_reload_starting_over_and_a_move_to_another_
     offer.get_by_role("button", name="Save my work").click()
     save_as(lab, "Ada", "3 of 15 points", tmp_path)
     expect(offer).to_contain_text("is saved in a file")
+
+    page.goto(f"{server.url}/challenge/the-raft-algorithm/an-election")
+    for _ in range(2):
+        ProblemPage.of_challenge(page, the_scenario("the-raft-algorithm", "an-election").challenge).solve()
+        page.get_by_role("link", name="Try another problem").click()
+    page.get_by_role("button", name="Save my work").click()
+    file = save_as(lab, "Ada", "Problems: 2 of 2 right", tmp_path)
+    options = "--data-dir", str(server.data), "--scenarios=an-election", "--format=totals-csv"
+    assert main(["grade", str(file), *options, "--out", str(tmp_path / "grades.csv")]) == 0, "all of it is signed"
+    assert (tmp_path / "grades.csv").read_text(encoding="utf-8").endswith(",63,75\n")
 
 
 def test_a_full_storage_is_reported_and_the_work_can_still_be_saved(new_context, server, tmp_path):

@@ -148,7 +148,7 @@ def test_a_scenario_is_completed_with_the_native_digest(page, host, lesson, tmp_
     work = Lab(page).save(download.value, tmp_path)
     # This replays the run natively, and compares its digests.
     options = "--format", "json", "--out", str(tmp_path / "grades.json"), "--problems", "80" if is_first else "0"
-    assert main(["grade", *options, str(work)]) == 0
+    assert main(["grade", *options, "--unsigned=100", str(work)]) == 0
     [sheet] = json.loads((tmp_path / "grades.json").read_bytes())["students"]
     graded = sheet["scenarios"][0]
     assert (graded["trace"]["status"], graded["score"]) == ("replayed", graded["possible"])

@@ -7,7 +7,14 @@ from typing import Any, Final
 
 from app.learning.judging.results import AnswerResult, GoalResult, ProblemResult, Result, UntestedGoal
 from app.learning.lessons.model import Scenario
-from app.teaching.grading.formats.telling import answer_says, goal_says, number, result_says, without_spoilers
+from app.teaching.grading.formats.telling import (
+    answer_says,
+    goal_says,
+    number,
+    problems_says,
+    result_says,
+    without_spoilers,
+)
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.sheet import Book, Sheet
 
@@ -53,6 +60,7 @@ def _problem(problem: ProblemResult) -> dict[str, Any]:
         "possible": number(problem.worth),
         "answered": problem.answered,
         "correct": problem.correct,
+        "unsigned": problem.is_unsigned,
     }
 
 
@@ -93,9 +101,13 @@ def _result(result: Result, naming: Naming) -> dict[str, Any]:
 
 
 def gradescope_document(sheet: Sheet) -> dict[str, Any]:
-    """Return Gradescope's `results.json`, with one test per goal and question."""
-    tests = _rounded([test for scenario, result in sheet.scenarios for test in _tests(sheet, scenario, result)])
-    return gradescope_results(number(sheet.score), "\n".join(_summary(sheet)), tests)
+    """Return Gradescope's `results.json`, with one test per goal, question and generated problem."""
+    tests = [test for scenario, result in sheet.scenarios for test in _tests(sheet, scenario, result)]
+    tests += [
+        _test(f"Problem: {each.title}", each.earned * sheet.scale, each.worth * sheet.scale, each.says)
+        for each in sheet.problems
+    ]
+    return gradescope_results(number(sheet.score), "\n".join(_summary(sheet)), _rounded(tests))
 
 
 def gradescope_results(score: float, output: str, tests: list[dict[str, Any]]) -> dict[str, Any]:
@@ -108,6 +120,8 @@ def _summary(sheet: Sheet) -> list[str]:
     for scenario, result in sheet.scenarios:
         lines.append(f"{scenario.title}: {result_says(result) if result is not None else 'no trace was handed in.'}")
         lines += [f"  {claim}" for claim in (result.claims if result is not None else ())]
+    if sheet.problems:
+        lines.append(problems_says(sheet))
     for result in sheet.uncounted:
         lines.append(f"{result.file} does not count. {result_says(result)}")
     if sheet.days_late:

@@ -13,6 +13,7 @@ from app.teaching.grading.formats.telling import (
     answer_says,
     goal_says,
     number,
+    problems_says,
     result_says,
     revision_notes,
     seconds,
@@ -48,6 +49,8 @@ def _row(sheet: Sheet, naming: Naming) -> list[str]:
         remarks.append(f"{len(sheet.unverified)} not verified")
     if unsigned := sum(result.status == "not_signed" for result in sheet.results):
         remarks.append(f"{unsigned} not signed")
+    if sheet.has_unsigned_answers:
+        remarks.append("answers to problems not signed")
     if any(result.claims for result in sheet.results):
         remarks.append("claims something that the replay does not show")
     return [
@@ -64,6 +67,7 @@ def _row(sheet: Sheet, naming: Naming) -> list[str]:
 
 def book_notes(book: Book, naming: Naming) -> Iterable[str]:
     """Yield a sentence for each trace that does not count in full, or may not be its student's work."""
+    has_key = not book.has_unchecked_signatures
     for sheet in book.sheets:
         for result in sheet.results:
             about = result.scenario or "a file"
@@ -71,6 +75,8 @@ def book_notes(book: Book, naming: Naming) -> Iterable[str]:
                 yield f"{naming.shown(sheet.student)}, {about}{_file(result, naming)}: {_says(result)}"
             for claim in result.claims:
                 yield f"{naming.shown(sheet.student)}, {about}{_file(result, naming)}: {claim}"
+        if sheet.has_unsigned_answers and has_key:
+            yield f"{naming.shown(sheet.student)}: {problems_says(sheet)}"
     yield from comparison_notes(book, naming)
     for student, result in book.loose:
         yield f"{naming.shown(student)}{_file(result, naming)}: {_says(result)}"
@@ -176,4 +182,5 @@ def _items(sheet: Sheet, naming: Naming) -> Iterable[Sequence[object]]:
             yield (*begin, "question", answer.id, answer.prompt, number(points), number(answer.worth), *told, *end)
     for problem in sheet.problems:
         item = (problem.scenario, "problem", problem.id, problem.title, number(problem.earned), number(problem.worth))
-        yield (student, lesson, *item, problem.state, "", "", problem.says, "", "", rubric.days_late(problem.earned_s))
+        status, days = SAYS_STATUS["not_signed"] if problem.is_unsigned else "", rubric.days_late(problem.earned_s)
+        yield (student, lesson, *item, problem.state, "", "", problem.says, status, "", days)

@@ -8,7 +8,7 @@ from typing import Final
 from app.learning.judging.results import AnswerResult, GoalResult, Result
 from app.learning.lessons.model import Scenario
 from app.learning.lessons.spoilers import Spoilers, Withheld
-from app.teaching.grading.sheet import Book
+from app.teaching.grading.sheet import Book, Sheet
 from app.teaching.grading.texts import Grades
 
 SAYS_STATE: Final = {
@@ -109,6 +109,18 @@ def result_says(result: Result) -> str:
     if not reason:
         return (Grades.verified if result.signature == "valid" else Grades.replayed)(f"{result.steps:,}")
     return Grades.remark(reason).reworded(f"{reason[:1].upper()}{reason[1:]}.")
+
+
+def problems_says(sheet: Sheet) -> str:
+    """Describe a sheet's points for generated problems, and why any couldn't be earned or verified."""
+    earned, worth = sum(each.earned for each in sheet.problems), sum(each.worth for each in sheet.problems)
+    says = Grades.problem_points(points=str(number(earned * sheet.scale)), possible=str(number(worth * sheet.scale)))
+    if sheet.has_unsigned_answers:
+        return Grades.sentences(
+            first=says, second=Grades.unsigned_answers(f"{sheet.assignment.rubric.unsigned or 0:g}")
+        )
+    is_missing = all(each.says == Grades.not_in_file() for each in sheet.problems)
+    return Grades.sentences(first=says, second=Grades.not_in_file()) if is_missing else says
 
 
 def revision_notes(book: Book) -> list[str]:

@@ -39,7 +39,7 @@ def _of_sheet(sheet: Sheet, naming: Naming) -> Iterator[dict[str, Any]]:
         if result is None or result.status != "verified":
             continue
         yield from _of_trace(actor, f"{lesson}/{scenario.id}", scenario, result)
-    for problem in (each for each in sheet.problems if each.answered):
+    for problem in (each for each in sheet.problems if each.answered and not each.is_unsigned):
         found = {"success": problem.state == "right", **_score(problem.earned, problem.worth)}
         yield _statement(
             actor, "answered", f"{lesson}/{problem.id}", (problem.title, "question"), found, problem.earned_s

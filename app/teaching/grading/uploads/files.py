@@ -8,17 +8,30 @@ from __future__ import annotations
 
 import shutil
 from collections.abc import Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
 from app.common.errors import RequestError
 from app.common.wire.uploads import UnusedFile
+from app.storage.lock import FolderLock
 from app.teaching.grading.sources import MAX_BYTES
 from app.teaching.grading.uploads.texts import UploadTexts
 
+INNER_FOLDER: Final = "upload"
 MB: Final = 1024 * 1024
 MAX_TOTAL_BYTES: Final = 512 * MB
 MAX_PART_BYTES: Final = 4 * MB
+
+
+def delete_abandoned(folder: Path) -> None:
+    """Delete the uploads that no running server has locked. The servers of one machine share their folder."""
+    for upload in folder.glob("*"):
+        # A server creates the inner folder once it has the lock.
+        with suppress(OSError):
+            if (upload / INNER_FOLDER).exists():
+                FolderLock(upload).release()
+                shutil.rmtree(upload)
 
 
 class UploadedFiles:
@@ -29,8 +42,9 @@ class UploadedFiles:
         self.folder = folder
         self.accepted: dict[int, tuple[Path, int]] = {}
         self.refused: list[UnusedFile] = []
-        self._root = folder / "upload"
-        self._root.mkdir(parents=True)
+        self._root = folder / INNER_FOLDER
+        self._lock = FolderLock(folder)
+        self._root.mkdir()
         room = MAX_TOTAL_BYTES
         for number, (name, size) in enumerate(announced):
             limit = MAX_TOTAL_BYTES if name.lower().endswith(".zip") else MAX_BYTES
@@ -63,6 +77,7 @@ class UploadedFiles:
 
     def delete(self) -> None:
         """Delete the folder."""
+        self._lock.release()
         shutil.rmtree(self.folder, ignore_errors=True)
 
     def _refuse(self, name: str, says: str) -> None:

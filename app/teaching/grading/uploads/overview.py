@@ -18,49 +18,63 @@ from app.common.wire.uploads import (
 )
 from app.learning.judging.results import AnswerResult, Result
 from app.learning.lessons.model import Scenario
+from app.teaching.grading.attempts import exercises_by_scenario
+from app.teaching.grading.choices import Choices, scenario_names
 from app.teaching.grading.formats.replays import has_replay
 from app.teaching.grading.formats.tables import comparison_notes
-from app.teaching.grading.formats.telling import number, result_says
+from app.teaching.grading.formats.telling import number, problems_says, result_says
 from app.teaching.grading.sheet import Sheet
-from app.teaching.grading.submissions import ClassGrades, Submissions, scenario_names
+from app.teaching.grading.submissions import ClassGrades, Submissions
 from app.teaching.grading.submitters import Ambiguity
 from app.teaching.grading.texts import Grades
 from app.teaching.grading.uploads.texts import UploadTexts
 
 
-def overview_of(
-    everything: Submissions, counted: Submissions, grades: ClassGrades, problem_percent: float
-) -> UploadGrades:
-    """Return the grades of the `counted` submissions. `everything` also has the scenarios that could count."""
-    book, naming = grades.book, grades.naming
+def overview_of(submissions: Submissions, grades: ClassGrades, choices: Choices) -> UploadGrades:
+    """Return the page's document. It has no grades as long as it's unclear whose the files are."""
+    sorting = grades.owned.sorting
+    book, naming = replace(grades.book, sheets=()) if sorting.doubts else grades.book, grades.naming
     students: dict[str, GradedStudent] = {}
     for report, sheet in enumerate(book.sheets):
-        name = naming.shown(sheet.student)
-        row = students.setdefault(
-            sheet.student, {"name": name, "is_late": sheet.is_marked_late, "points": 0, "problems": 0, "scenarios": {}}
-        )
+        row = students.setdefault(sheet.student, _empty_row(naming.shown(sheet.student), sheet))
         row["points"] = number(row["points"] + sheet.score)
         row["problems"] = number(row["problems"] + sum(each.points for each in sheet.problems) * sheet.scale)
+        row["has_unsigned_answers"] |= sheet.has_unsigned_answers
         for scenario, result in sheet.scenarios:
             if result is not None:
                 row["scenarios"][_name(sheet, scenario)] = _grade(sheet, scenario, result, report)
-    assignments = counted.assignments.values()
+    assignments = grades.assignments.values()
+    is_export = submissions.lecture is not None
+    has_unsigned = any(each.signature in ("wrong", "missing") and each.status != "not_graded" for each in book.results)
     return {
-        "scenarios": list(_columns(everything, counted, grades)),
+        "layout": None if is_export else sorting.layout,
+        "open_choices": [{"choice": choice, "says": says} for choice, says in grades.open_choices],
+        "scenarios": list(_columns(submissions, grades)),
         "students": list(students.values()),
         "possible": number(sum(each.possible_score for each in assignments)),
         "problems": number(sum(each.problem_points * each.scale for each in assignments)),
-        "problem_percent": problem_percent,
-        "has_attempts": any(everything.attempts.values()),
+        "problem_percent": choices.problem_percent,
+        "has_attempts": any(submissions.attempts.values()),
+        "has_problems": not is_export and bool(exercises_by_scenario(grades.assignments)),
         "questions": _missed_questions(book.sheets, {student: at for at, student in enumerate(students)}),
-        "unused": _unused_files(counted, grades),
-        "ambiguities": [_ambiguous_files(each, grades) for each in grades.owned.ambiguities],
-        "notes": [*grades.same_file_notes, *grades.problem_notes, *comparison_notes(book, naming)],
-        "has_unsigned": any(
-            each.signature in ("wrong", "missing") and each.status != "not_graded" for each in counted.results
+        "unused": _unused_files(submissions, grades),
+        "ambiguities": [] if sorting.doubts else [_ambiguous_files(each, grades) for each in sorting.ambiguities],
+        "notes": []
+        if sorting.doubts
+        else [*grades.same_file_notes, *grades.problem_notes, *comparison_notes(book, naming)],
+        "has_unsigned": (
+            submissions.lecture.signature != "valid"
+            if submissions.lecture is not None
+            else has_unsigned or any(each.has_unsigned_answers for each in book.sheets)
         ),
-        "is_export": counted.lecture is not None,
+        "is_export": is_export,
     }
+
+
+def _empty_row(name: str, sheet: Sheet) -> GradedStudent:
+    return GradedStudent(
+        name=name, is_late=sheet.is_marked_late, points=0, problems=0, has_unsigned_answers=False, scenarios={}
+    )
 
 
 def _ambiguous_files(ambiguity: Ambiguity, grades: ClassGrades) -> AmbiguousFiles:
@@ -80,15 +94,15 @@ def _name(sheet: Sheet, scenario: Scenario) -> str:
     return f"{sheet.assignment.lesson}/{scenario.id}"
 
 
-def _columns(everything: Submissions, counted: Submissions, grades: ClassGrades) -> Iterator[ScenarioColumn]:
+def _columns(everything: Submissions, grades: ClassGrades) -> Iterator[ScenarioColumn]:
     """Yield the scenarios of each lesson that counts or was handed in."""
     students: dict[str, set[str]] = {}
     for student, result in _owned_results(grades):
         students.setdefault(f"{result.lesson}/{result.scenario}", set()).add(student)
-    counts = set(scenario_names(counted.assignments))
-    lessons = {*counted.assignments, *(name.rpartition("/")[0] for name in everything.handed_in)}
+    counts = set(scenario_names(grades.assignments))
+    lessons = {*grades.assignments, *(name.rpartition("/")[0] for name in everything.handed_in)}
     for lesson, assignment in everything.assignments.items():
-        scale = counted.assignments.get(lesson, assignment).scale
+        scale = grades.assignments.get(lesson, assignment).scale
         scenarios: dict[str, Scenario] = {}
         for scenario in (each for revision in assignment.revisions for each in revision.scenarios):
             scenarios.setdefault(f"{lesson}/{scenario.id}", scenario)
@@ -111,8 +125,8 @@ def _grade(sheet: Sheet, scenario: Scenario, result: Result, report: int) -> Sce
         "points": number(combined.points * sheet.scale),
         "possible": number(sheet.assignment.possible(scenario) * sheet.scale),
         "is_verified": result.verified,
-        "is_unsigned": result.signature in ("wrong", "missing"),
-        "notes": [result_says(result), *result.claims],
+        "is_unsigned": any(each.signature in ("wrong", "missing") for each in combined.used),
+        "notes": [result_says(result), *result.claims, *([problems_says(sheet)] if sheet.problems else [])],
         "report": report,
         "replay": _replay(combined.main),
     }
@@ -157,13 +171,13 @@ def _owned_results(grades: ClassGrades) -> list[tuple[str, Result]]:
     return [*((sheet.student, result) for sheet in grades.book.sheets for result in sheet.results), *loose]
 
 
-def _unused_files(counted: Submissions, grades: ClassGrades) -> list[UnusedFile]:
+def _unused_files(submissions: Submissions, grades: ClassGrades) -> list[UnusedFile]:
     """Return the files that cannot earn points. The traces of one page that share a reason make one entry."""
-    names = {source.name: source.submitted.name for source in counted.inventory.traces}
+    names = {source.name: source.submitted.name for source in submissions.inventory.traces}
     found = [
         (names.get(result.file, result.file), grades.naming.shown(student), result_says(result))
         for student, result in _owned_results(grades)
         if not result.verified and result.reason != Grades.not_counted(result.scenario)
     ]
-    found += [(name, "", UploadTexts.not_a_trace()) for name in counted.inventory.passed_over]
+    found += [(name, "", UploadTexts.not_a_trace()) for name in submissions.inventory.passed_over]
     return [{"file": file, "student": student, "says": says} for file, student, says in dict.fromkeys(found)]

@@ -5,7 +5,6 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
-import shutil
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -25,7 +24,7 @@ from app.teaching.grading.judge import Grader
 from app.teaching.grading.sources import Source
 from app.teaching.grading.submissions import Submissions
 from app.teaching.grading.uploads import jobs
-from app.teaching.grading.uploads.files import UploadedFiles
+from app.teaching.grading.uploads.files import UploadedFiles, delete_abandoned
 from app.teaching.grading.uploads.texts import UploadTexts
 from app.teaching.grading.work import MAX_BATCH_SIZE
 
@@ -124,10 +123,10 @@ class Uploads:
         await asyncio.to_thread(upload.files.delete)
 
     async def tidy(self) -> None:
-        """Delete the expired uploads, including the folders that a killed server has left."""
+        """Delete the expired uploads, and the folders that a killed server has left."""
         for upload in [each for each in self._uploads.values() if each.expires_at <= time()]:
             await self.delete(upload)
-        await asyncio.to_thread(_delete_older, self._folder, time() - KEEP_S)
+        await asyncio.to_thread(delete_abandoned, self._folder)
 
     async def tidy_forever(self) -> None:
         """Call `tidy` every minute."""
@@ -181,7 +180,7 @@ class Uploads:
         async def judge(file: Source) -> Outcomes:
             try:
                 async with turns:
-                    return await self._submit(judge_file, exercises, file)
+                    return await self._submit(judge_file, exercises, self._key, file)
             except RequestError as error:
                 if error.code == "busy":
                     raise
@@ -218,11 +217,3 @@ def _storing() -> Iterator[None]:
         yield
     except OSError as error:
         raise RequestError("disk_full", UploadTexts.not_stored(error.strerror or str(error)), status=503) from None
-
-
-def _delete_older(folder: Path, created_before: float) -> None:
-    # The servers of one machine share this folder, so a newer upload may be another server's.
-    for upload in folder.glob("*"):
-        with contextlib.suppress(OSError):
-            if upload.stat().st_mtime < created_before:
-                shutil.rmtree(upload)

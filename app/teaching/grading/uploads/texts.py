@@ -15,9 +15,6 @@ class UploadTexts(Texts):
     not_a_trace = Text("This isn't a trace and doesn't contain one.")
     not_replayed = Text("replaying it takes too long for this page; orbital-raft grade has no time limit")
     no_worker = Text("the server was too busy to replay it; upload it again")
-    not_ticked = Text(
-        "“{title}” isn't selected, so it earns no points for the {count:student|students} who handed it in."
-    )
     grading_ignored = Text("{file} is ignored, and the lessons' own points apply: {reason}")
 
     unknown = Text("These files have been deleted from the server. Upload them again.")
@@ -27,5 +24,6 @@ class UploadTexts(Texts):
     not_graded = Text("These files haven't been graded yet.")
     not_stored = Text("The server can't store the files: {reason}.")
     failed = Text("The server failed to grade these files. Its log has the details.")
+    choose_first = Text("{says} Make your choice on the page first.")
     no_page = Text("These files have no such report or replay.")
     one_lesson = Text("Canvas and Moodle take one lesson at a time. Select scenarios from only one lesson.")

@@ -25,8 +25,8 @@ import { readFromTab, saveInTab } from "../../page/tab_storage.js";
  * @property {Address} [address] replaces the URL, on a page that has several problems
  * @property {(attempt: {isSaved: boolean, isIgnored: boolean, isHinted?: boolean}) => void} onOpen `isIgnored`: the
  *   problem is unanswered, but will not count. It is called again after a hint, with `isHinted`.
- * @property {(correct: boolean, key: Required<Omit<Drawn, "review">>, answers: Answer[]) => void} onResult called after the
- *   last verdict on a problem that counts
+ * @property {() => {scenario: string, previous: string}} [work] return the place of an attempt in the student's work
+ * @property {(verdict: Verdict) => void} onResult called with the last verdict on a problem that counts
  * @property {(key: Drawn, correct: boolean) => unknown} footer return the template that follows the last verdict
  */
 
@@ -93,7 +93,8 @@ async function start(container, options) {
   const { problem, key, isSaved } = await fetchProblem(options);
   const { type, level, seed } = key;
   const storageName = `answers.${type}.${level}.${seed}`;
-  const judge = (/** @type {Answer[]} */ answers) => ask("POST", `/practice/${type}/answers`, { level, seed, answers });
+  /** @type {(answers: Answer[], work?: object) => Promise<Verdict>} */
+  const judge = (answers, work) => ask("POST", `/practice/${type}/answers`, { level, seed, answers, ...work });
   const counts = () => readPractice().open.some((each) => isSameProblem(each, key));
   const results = await restoreResults(readFromTab(storageName), problem, judge);
   let last = results.at(-1)?.verdict;
@@ -101,14 +102,13 @@ async function start(container, options) {
   const mounted = mountProblem(container, problem, {
     results,
     async submit(answers) {
-      /** @type {Verdict} */
-      const verdict = last = await judge(answers);
+      const verdict = last = await judge(answers, counts() ? options.work?.() : undefined);
       saveInTab(storageName, answers);
       if (!verdict.next_part && counts()) {
         savePractice((practice) =>
           withResult(practice, key, { correct: verdict.correct, misconception: verdict.misconception?.name })
         );
-        options.onResult(verdict.correct, key, answers);
+        options.onResult(verdict);
       }
       return verdict;
     },

@@ -3,7 +3,7 @@
 import { html, render } from "../../page/html.js";
 import { linkButton } from "../../page/buttons.js";
 import { completion, listenToProgress, readProgress, saveProgress } from "../../room/progress.js";
-import { addAttempts, readAttempts } from "../../room/saved_attempts.js";
+import { addAttempts, lastSignature, readAttempts } from "../../room/saved_attempts.js";
 import { showWorkOffers } from "../../room/work_offer.js";
 import { t } from "../../words/translate.js";
 import { loadAttempt } from "./attempt.js";
@@ -82,8 +82,9 @@ await loadAttempt(container, {
       )
       : "";
   },
-  onResult(correct, key, answers) {
-    if (status) addAttempts([{ scenario: scenarioId, key, answers, correct, at_s: Math.floor(Date.now() / 1000) }]);
+  work: status ? () => ({ scenario: scenarioId, previous: lastSignature(scenarioId) }) : undefined,
+  onResult({ correct, attempt }) {
+    if (attempt) addAttempts([attempt]);
     if (correct) {
       saveProgress((progress) => ({ ...progress, challenges: [...new Set([...progress.challenges, scenarioId])] }));
     }

@@ -8,6 +8,9 @@ import { enumeration } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { control } from "../shared/fields.js";
 
+/** The number of earlier bundles in a menu. Similar names are neighbors, and a class can have hundreds of bundles. */
+const MAX_OFFERED = 20;
+
 /**
  * @param {AmbiguousFiles[]} ambiguities
  * @param {Choices} choices
@@ -41,7 +44,7 @@ export function ambiguityChoices(ambiguities, choices, onChoice) {
         <div>
           <b>${enumeration(bundle.files)}</b>
           <span class="muted">${t("Counts for {student}", { student: bundle.student })}</span>
-          ${index > 0 && menu(bundle, bundles.slice(0, index))}
+          ${index > 0 && menu(bundle, bundles.slice(Math.max(0, index - MAX_OFFERED), index))}
         </div>
       `
     );

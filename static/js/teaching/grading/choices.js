@@ -1,7 +1,8 @@
-// The controls that choose which scenarios count, and what the traces earn that this server has not signed.
+// The controls that choose which scenarios and problems count, and what the work earns that can't be verified.
 
-/** @import { ScenarioColumn, UploadGrades } from "../../generated/uploads.js" */
+/** @import { OpenChoice, ScenarioColumn, UploadGrades } from "../../generated/uploads.js" */
 
+import { button } from "../../page/buttons.js";
 import { html } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { openDialog } from "../shared/dialog.js";
@@ -9,41 +10,81 @@ import { checkbox, field, fieldRow } from "../shared/fields.js";
 import { muted } from "../shared/templates.js";
 
 /**
+ * The instructor's choices. Each is empty until they have made it.
  * @typedef {object} Choices
- * @property {string[]} scenarios empty for those that most students handed in
- * @property {string} unsigned what those traces earn: "nothing", "percent", or everything because they are "unchecked".
- *   It is empty until the instructor has chosen, and they earn nothing meanwhile.
+ * @property {string[]} scenarios
+ * @property {string} unsigned what unverified work earns: "all", "nothing", or a `percent`. Meanwhile it earns nothing.
  * @property {string} percent
- * @property {string} problems the percentage for generated problems, or empty for the server's default
+ * @property {string} problems the percentage for generated problems
+ * @property {string} layout
  * @property {Record<string, string>} joins the bundle whose student each bundle of files counts for, by their numbers
  */
+
+/** @type {Record<string, string>} */
+const PERCENTS = { all: "100", nothing: "0" };
 
 /**
  * @param {URLSearchParams} fields
  * @returns {Choices}
  */
-export const choicesIn = (fields) => ({
-  scenarios: fields.getAll("scenario"),
-  unsigned: fields.has("unsigned")
-    ? "percent"
-    : { ignore: "unchecked", check: "nothing" }[fields.get("signatures") ?? ""] ?? "",
-  percent: fields.get("unsigned") ?? "100",
-  problems: fields.get("problems") ?? "",
-  joins: Object.fromEntries(fields.getAll("join").map((pair) => pair.split("-"))),
-});
+export function choicesIn(fields) {
+  const percent = fields.get("unsigned");
+  return {
+    scenarios: fields.getAll("scenario"),
+    unsigned: percent === null ? "" : Object.keys(PERCENTS).find((name) => PERCENTS[name] === percent) ?? "percent",
+    percent: percent ?? "100",
+    problems: fields.get("problems") ?? "",
+    layout: fields.get("layout") ?? "",
+    joins: Object.fromEntries(fields.getAll("join").map((pair) => pair.split("-"))),
+  };
+}
 
 /**
  * Return the choices as the query that the server's routes take.
  * @param {Choices} choices
  */
-export function queryOf({ scenarios, unsigned, percent, problems, joins }) {
+export function queryOf({ scenarios, unsigned, percent, problems, layout, joins }) {
   const fields = new URLSearchParams(scenarios.map((id) => ["scenario", id]));
-  if (unsigned === "percent") fields.set("unsigned", percent);
-  if (unsigned === "unchecked") fields.set("signatures", "ignore");
-  if (unsigned === "nothing") fields.set("signatures", "check");
+  if (unsigned) fields.set("unsigned", PERCENTS[unsigned] ?? percent);
   if (problems) fields.set("problems", problems);
+  if (layout) fields.set("layout", layout);
   for (const pair of Object.entries(joins)) fields.append("join", pair.join("-"));
   return fields.toString();
+}
+
+/**
+ * Return the server's reasons to ask for a choice. There are none once it's made.
+ * @param {UploadGrades} grades
+ * @param {OpenChoice["choice"]} name
+ */
+export const reasonsFor = ({ open_choices }, name) =>
+  open_choices.flatMap(({ choice, says }) => choice === name ? says : []);
+
+/**
+ * Ask whether the scenarios and problems count that nobody has handed in.
+ * @param {UploadGrades} grades
+ * @param {Choices} choices
+ * @param {() => unknown} onChoice
+ */
+export function unusedChoices(grades, choices, onChoice) {
+  const [scenarios, problems] = [reasonsFor(grades, "scenarios"), reasonsFor(grades, "problems")];
+  /** @param {boolean} counts */
+  function choose(counts) {
+    const ticked = grades.scenarios.filter((each) => each.counts && (counts || each.students > 0));
+    if (scenarios.length > 0) choices.scenarios = counts ? ["all"] : ticked.map(({ id }) => id);
+    if (problems.length > 0) choices.problems = String(counts ? grades.problem_percent : 0);
+    onChoice();
+  }
+  return scenarios.length + problems.length > 0 && html`
+    <section class="open-choice card">
+      <h2>${t("Did you assign all of this?")}</h2>
+      ${[...scenarios, ...problems].map((says) => html`<p>${says}</p>`)}
+      <div class="ways">
+        ${button(t("Count only what was handed in"), () => choose(false))}
+        ${button(t("Count everything"), () => choose(true))}
+      </div>
+    </section>
+  `;
 }
 
 /**
@@ -54,7 +95,7 @@ export function queryOf({ scenarios, unsigned, percent, problems, joins }) {
 export function scenarioChoices({ scenarios, is_export }, choices, onChoice) {
   if (is_export) return muted(t("This lecture or homework archive determines what counts, just as on the server."));
   const counted = scenarios.filter(({ counts }) => counts).map(({ id }) => id);
-  const ticked = choices.scenarios.length > 0 ? choices.scenarios : counted;
+  const ticked = choices.scenarios.some((id) => id !== "all") ? choices.scenarios : counted;
   /** @param {ScenarioColumn} scenario */
   function tick({ id, title, students }) {
     const state = { counts: ticked.includes(id) };
@@ -84,8 +125,8 @@ export function scenarioChoices({ scenarios, is_export }, choices, onChoice) {
  * @param {Choices} choices
  * @param {() => unknown} onChoice
  */
-export function problemChoices({ has_attempts, problem_percent }, choices, onChoice) {
-  if (!has_attempts) return null;
+export function problemChoices({ has_problems, problem_percent }, choices, onChoice) {
+  if (!has_problems) return null;
   const state = { percent: choices.problems || String(problem_percent) };
   function change() {
     choices.problems = String(Math.min(100, Math.max(0, Number(state.percent))));
@@ -120,7 +161,7 @@ function unsignedFields(state, onChoice) {
     field(t("Unsigned files earn"), state, "unsigned", {
       choices: {
         ...(!state.unsigned && { "": t("Choose…") }),
-        unchecked: t("all their points"),
+        all: t("all their points"),
         percent: t("a percentage of their points"),
         nothing: t("no points"),
       },
@@ -137,10 +178,10 @@ function unsignedFields(state, onChoice) {
  * @param {Choices} choices
  * @param {() => unknown} onChoice
  */
-export function signatureChoices({ has_unsigned, is_export }, choices, onChoice) {
-  if (is_export || !(has_unsigned || choices.unsigned === "unchecked")) return null;
+export function signatureChoices({ has_unsigned }, choices, onChoice) {
+  if (!has_unsigned) return null;
   return html`
-    <section class="unsigned card">
+    <section class="open-choice unsigned card">
       <h2>${t("Some files are unsigned")}</h2>
       ${explainUnsigned()}
       ${unsignedFields(choices, onChoice)}
@@ -155,8 +196,8 @@ export function signatureChoices({ has_unsigned, is_export }, choices, onChoice)
  * @param {() => unknown} onChoice
  * @param {() => unknown} download
  */
-export function askBeforeDownload({ has_unsigned, is_export }, choices, onChoice, download) {
-  if (is_export || !has_unsigned || choices.unsigned) return void download();
+export function askBeforeDownload(grades, choices, onChoice, download) {
+  if (choices.unsigned || reasonsFor(grades, "unsigned").length === 0) return void download();
   const state = { unsigned: "", percent: choices.percent };
   openDialog(t("What should unsigned files earn?"), {
     fields: (draw) => [explainUnsigned(), unsignedFields(state, draw)],

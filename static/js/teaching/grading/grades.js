@@ -2,7 +2,7 @@
 
 /**
  * @import {
- *   MissedQuestion, ScenarioColumn, UnusedFile, UploadGrades, UploadStatus, WrongAnswer
+ *   GradedStudent, MissedQuestion, ScenarioColumn, UnusedFile, UploadGrades, UploadStatus, WrongAnswer
  * } from "../../generated/uploads.js"
  */
 /** @import { Choices } from "./choices.js" */
@@ -17,8 +17,16 @@ import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { muted } from "../shared/templates.js";
 import { ambiguityChoices } from "./ambiguities.js";
-import { askBeforeDownload, problemChoices, queryOf, scenarioChoices, signatureChoices } from "./choices.js";
+import {
+  askBeforeDownload,
+  problemChoices,
+  queryOf,
+  scenarioChoices,
+  signatureChoices,
+  unusedChoices,
+} from "./choices.js";
 import { openExport, saveTotals } from "./export.js";
+import { layoutMenu, layoutQuestion } from "./layout.js";
 
 /** @typedef {{id: string, choices: Choices, status: UploadStatus, grades: UploadGrades, isUpdating?: boolean}} Graded */
 /**
@@ -104,19 +112,27 @@ function cell(graded, student, scenario) {
   const grade = scenarios[scenario.id];
   if (!grade) return html`<td class="numeric faint"><span role="img" aria-label="${t("Not handed in")}">–</span></td>`;
   const points = shownPoints(grade.points);
-  const label = grade.is_verified
-    ? points
-    : grade.is_unsigned
+  const isDoubted = grade.is_unsigned || !grade.is_verified;
+  const label = grade.is_unsigned
     ? t("{points}, unsigned", { points })
-    : t("{points}, not verified", { points });
+    : isDoubted
+    ? t("{points}, not verified", { points })
+    : points;
   return html`
     <td class="numeric">
-      <button type="button" class="${classes("num", !grade.is_verified && "status-failed")}"
+      <button type="button" class="${classes("num", isDoubted && "status-failed")}"
         aria-label="${clauses([name, scenario.title])}: ${label}" @click="${() => openCell(graded, student, scenario)}">
-        ${!grade.is_verified && icon("alert")}${label}
+        ${isDoubted && icon("alert")}${label}
       </button>
     </td>
   `;
+}
+
+/** @param {GradedStudent} student */
+function problemCell({ problems, has_unsigned_answers }) {
+  const points = shownPoints(problems);
+  const warning = html`<span class="status-failed">${icon("alert")}${t("{points}, unsigned", { points })}</span>`;
+  return html`<td class="numeric num">${has_unsigned_answers ? warning : points}</td>`;
 }
 
 /** @param {Graded} graded */
@@ -133,7 +149,7 @@ function table(graded) {
         <th scope="row">${student.name}${student.is_late && html`${" "}<span class="chip">${t("Late")}</span>`}</th>
         <td class="numeric num total">${shownPoints(student.points)}</td>
         ${columns.map((scenario) => cell(graded, index, scenario))}
-        ${problems > 0 && html`<td class="numeric num">${shownPoints(student.problems)}</td>`}
+        ${problems > 0 && problemCell(student)}
       </tr>
     `
   );
@@ -211,11 +227,31 @@ export function gradesView(graded, { onChoice, onDiscard, run }, trouble) {
   const disabled = grades.students.length === 0;
   const kept = { count: grades.students.length, date: shownDate(status.expires_at) };
   const questions = grades.questions.slice(0, MAX_QUESTIONS).map((question) => missedQuestion(graded, question));
+  const question = layoutQuestion(grades, choices, onChoice);
+  const columns = () =>
+    html`
+      <div class="grading-columns">
+        <div>
+          ${layoutMenu(grades, choices, onChoice)}
+          ${scenarioChoices(grades, choices, onChoice)}
+          ${problemChoices(grades, choices, onChoice)}
+          ${table(graded)}
+          ${listSection(t("Most-missed questions"), questions)}
+        </div>
+        <div>
+          ${unusedChoices(grades, choices, onChoice)}
+          ${signatureChoices(grades, choices, onChoice)}
+          ${ambiguityChoices(grades.ambiguities, choices, onChoice)}
+          ${listSection(t("Please check"), grades.notes.map((note) => html`<li>${note}</li>`))}
+          ${unusedFiles([...status.refused, ...grades.unused])}
+        </div>
+      </div>
+    `;
   return html`
     <header class="course-head">
       <div>
         <h1 tabindex="-1">${t("Grades")}</h1>
-        ${muted(t("{count:student|students}. The server keeps the files and grades until {date}.", kept))}
+        ${!question && muted(t("{count:student|students}. The server keeps the files and grades until {date}.", kept))}
       </div>
       <div class="course-actions">
         ${button(t("Download CSV"), download(() => run(() => saveTotals(exportPath()))), {
@@ -228,19 +264,6 @@ export function gradesView(graded, { onChoice, onDiscard, run }, trouble) {
       </div>
     </header>
     ${trouble}
-    <div class="grading-columns">
-      <div>
-        ${scenarioChoices(grades, choices, onChoice)}
-        ${problemChoices(grades, choices, onChoice)}
-        ${table(graded)}
-        ${listSection(t("Most-missed questions"), questions)}
-      </div>
-      <div>
-        ${ambiguityChoices(grades.ambiguities, choices, onChoice)}
-        ${signatureChoices(grades, choices, onChoice)}
-        ${listSection(t("Please check"), grades.notes.map((note) => html`<li>${note}</li>`))}
-        ${unusedFiles([...status.refused, ...grades.unused])}
-      </div>
-    </div>
+    ${question || columns()}
   `;
 }

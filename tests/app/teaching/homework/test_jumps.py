@@ -131,7 +131,7 @@ def test_nothing_that_a_student_can_read_names_the_outcome_of_an_open_question(s
     seat, steps = student.take_seat(), student.scenario.steps
     page = student.person.client.get(f"/api/rooms/{seat['room']}/offline?key={seat['key']}").content
     [trace] = traces_in(page).values()
-    autograder = Autograder(tmp_path, grade_package(assignment(LESSON)))
+    autograder = Autograder(tmp_path, grade_package(assignment(LESSON).with_unsigned(100)))
     (autograder.submission / "run.trace.jsonl").write_bytes(trace)
     texts = {
         "report": student.person.client.get(f"{student.path}/report").text,

@@ -317,14 +317,16 @@ def test_command_grades_an_export_as_the_dashboard_does(serve, monkeypatch, tmp_
         export.write_bytes(owner.client.get(f"{owner.path}/traces?names=1").content)
         assert grade_export(capsys, export, "--key", key) == (totals(owner), "")
         assert totals(owner)["Ada"] == expected
-    assert grade_export(capsys, export, "--lesson-points")[0]["Ada"][1] > 100
+    assert 100 < grade_export(capsys, export, "--lesson-points", "--key", key)[0]["Ada"][1] < 200
 
     folder = tmp_path / "unpacked"
     ZipFile(export).extractall(folder)
-    points, warnings = grade_export(capsys, folder)
-    assert points == totals(owner)
-    assert [line.partition(",")[0] for line in warnings.splitlines()] == ["Signatures were not checked"]
-    assert "is not the only input" in grade_export(capsys, folder, next(folder.glob("Ada*/*.jsonl")))[1]
+    assert grade_export(capsys, folder, "--unsigned=100")[0] == totals(owner)
+    another = next(folder.glob("Ada*/*.jsonl"))
+    assert "is not the only input" in grade_export(capsys, folder, another, "--key", key)[1]
     grading = folder / "lecture.grading"
     grading.write_text(grading.read_text().replace('"total": 10', '"total": 20'))
-    assert "it was changed" in grade_export(capsys, folder, "--key", key)[1]
+    for options in ([], ["--key", str(key)]):
+        assert main(["grade", str(folder), *options]) == 2
+        assert "--unsigned PERCENT" in capsys.readouterr().err
+    assert grade_export(capsys, folder, "--key", key, "--unsigned=50")[0]["Ada"] == (10, 20)

@@ -263,3 +263,19 @@ def test_sending_again_after_another_refusal_keeps_a_teachers_grade(served, scho
     teacher.ask("POST", f"{assignment_api(served)}/platform/resend", {"refusal": "not_a_student"})
     wait_until(lambda: refusals(served, teacher) == ["edited_grade"])
     assert school.grade("week-3", "ada") == 90
+
+
+def test_a_correction_that_is_the_first_score_waits_if_it_would_lower_a_grade(served, school):
+    teacher = launch(served, school, "okafor", "week-3")
+    launch(served, school, "ada", "week-3")
+    school.edit_grade("week-3", "ada", 95)
+    school.failures = {RESULTS: (403, "")}
+    teacher.ask("PUT", f"{assignment_api(served, 'ada')}/correction", {"points": 1})
+    wait_until(lambda: refusals(served, teacher) == ["unreadable_grade"])
+    # Once the grade can be read, staff learn what they would replace.
+    school.failures = {}
+    teacher.ask("POST", f"{assignment_api(served)}/platform/resend", {"refusal": "unreadable_grade"})
+    wait_until(lambda: refusals(served, teacher) == ["edited_grade"])
+    assert school.grade("week-3", "ada") == 95
+    teacher.ask("POST", f"{assignment_api(served)}/platform/resend", {"refusal": "edited_grade"})
+    wait_for_score(school, 1)

@@ -206,11 +206,7 @@ class GradeSync:
             sender = ScoreSender(self._tool.services, platform, connection, link, job.overruled)
             if self._restored_at and not job.overruled and self._changed_at(key) < self._restored_at:
                 raise PlatformError("the work was restored from a backup", refusal="restored")
-            if job.overruled not in OVERWRITING:
-                if previous is not None and previous.accepted is not None and previous.accepted_at >= self._restored_at:
-                    await sender.check_not_edited(score, previous)
-                elif not score.is_corrected:
-                    await sender.check_not_higher(score)
+            await self._check(sender, score, previous, job.overruled)
             await sender.send(score, previous)
         except PlatformError as error:
             self._log.warning("score not sent: %s", error)
@@ -224,6 +220,18 @@ class GradeSync:
             has_submission=attempt.has_submission or score.submitted_at is not None,
             comment=score.comment_digest,
         )
+
+    async def _check(self, sender: ScoreSender, score: Score, previous: Delivery | None, overruled: str) -> None:
+        """Raise PlatformError if a score could replace a teacher's grade, unless staff have overruled that refusal."""
+        try:
+            if previous is not None and previous.accepted is not None and previous.accepted_at >= self._restored_at:
+                await sender.check_not_edited(score, previous)
+            # A correction after the notice of a higher grade is meant to replace it.
+            elif not (score.is_corrected and previous is not None and previous.refusal == "higher_grade"):
+                await sender.check_not_higher(score)
+        except PlatformError as error:
+            if error.refusal != overruled or overruled not in OVERWRITING:
+                raise
 
     def _failed(self, attempt: Delivery, error: PlatformError) -> Delivery:
         """Return the outcome of a failed attempt. A 401 that has lasted too long becomes a refusal."""

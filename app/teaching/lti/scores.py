@@ -65,11 +65,12 @@ class ScoreSender:
 
     async def check_not_higher(self, score: Score) -> None:
         """Refuse to replace a higher grade, which must come from work that this server does not have."""
-        if not score.given:
+        if not score.given and not score.is_corrected:
             raise PlatformError("the work has no points", refusal="no_points")
         grade = await self._fetch_grade(score)
         if grade is not None and grade > score.fraction + ROUNDING:
-            raise PlatformError(f"{self._platform.name} has a higher grade", refusal="higher_grade")
+            refusal = "edited_grade" if score.is_corrected else "higher_grade"
+            raise PlatformError(f"{self._platform.name} has a higher grade", refusal=refusal)
 
     async def check_not_edited(self, score: Score, previous: Delivery) -> None:
         """Refuse to replace a grade that a teacher entered. Moodle protects those itself, except in an added column.
@@ -135,7 +136,7 @@ class ScoreSender:
             return await self._services.fetch_grade(self._platform, self._link.column_url, score.subject)
         except PlatformError as error:
             # If staff have confirmed that the column exists, only its results are missing.
-            is_missing = error.refusal == "no_column" and self._overruled != "no_column"
+            is_missing = error.refusal == "no_column" and self._overruled not in ("no_column", "unreadable_grade")
             if is_missing or error.refusal in ("tool_disabled", "course_concluded", "unknown_site"):
                 raise
             if error.lacks_scope or (error.refusal and error.status != UNAUTHORIZED and not self._is_temporary(error)):

@@ -98,7 +98,7 @@ def _grade(chosen: argparse.Namespace) -> int:
     def grade(found: Submissions) -> ClassGrades:
         grades = found.grades(choices, key, roster, gradebook, with_names=chosen.names)
         if needed := [each for each in grades.open_choices if each.prevents(chosen.form)]:
-            raise ChoiceNeededError(needed, found.handed_in)
+            raise ChoiceNeededError(needed, found.handed_in, grades.owned.sorting.layout)
         return grades
 
     if not chosen.tests:
@@ -109,7 +109,7 @@ def _grade(chosen: argparse.Namespace) -> int:
     write_grades(chosen, grades, submissions.sources)
     for warning in _warnings(chosen, grades):
         print_error(warning)
-    ask_for(grades.open_choices, submissions.handed_in)
+    ask_for(grades.open_choices, submissions.handed_in, grades.owned.sorting.layout)
     unreadable = [result for result in submissions.results if result.status == "unreadable"]
     for result in unreadable:
         print_error(f"{result.file} cannot be read: {result.reason}")
@@ -141,7 +141,7 @@ def _find(chosen: argparse.Namespace, key: bytes | None) -> Submissions:
 
 
 def _read(submissions: Submissions, key: bytes | None) -> Submissions:
-    """Return the submissions with their signatures checked, but without any points."""
+    """Return the submissions with their signatures checked, which is enough to find the open choices."""
     from app.teaching.grading.attempts import exercises_by_scenario, judge_file
     from app.teaching.grading.judge import Grader
     from app.teaching.grading.work import read_all
@@ -200,6 +200,8 @@ def _lecture_in(inventory: Inventory, chosen: argparse.Namespace, key: bytes | N
         # An export has the points for problems only in its grading, and no answers to grade again.
         chosen.problems = chosen.problems or 0
         return None
+    if chosen.problems is not None:
+        print_error(f"--problems is ignored, because {inventory.gradings[0].name} has the points for problems")
     return lecture if chosen.lesson is None else lecture.only(chosen.lesson)
 
 

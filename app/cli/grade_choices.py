@@ -20,7 +20,7 @@ LAYOUTS: Final = {
     "moodle": "Moodle's download; the name of each folder or file says whose it is",
     "gradescope": "Gradescope's export, with its submission_metadata.yml",
     "folders": "each folder or archive is one student's, and the files beside those are loose",
-    "files": "loose files; each is another student's, unless it shares a run or browser with one of the same name",
+    "files": "loose files, each from a different student, unless they share a name and a run or browser",
 }
 
 
@@ -58,13 +58,14 @@ def choices_of(chosen: argparse.Namespace, assignments: Mapping[str, GradedLesso
     return choices
 
 
-def ask_for(open_choices: Sequence[OpenChoice], handed_in: Sequence[str]) -> None:
+def ask_for(open_choices: Sequence[OpenChoice], handed_in: Sequence[str], layout: str) -> None:
     """Print the reasons for some choices, each followed by its option. `handed_in` has LESSON/SCENARIO."""
     ids = ",".join(name.partition("/")[2] for name in handed_in)
     advice = {
         "layout": [
-            "Say how the files are arranged. To join some files, put them in a folder of their own.",
-            *(f"  --from {layout:<12}{says}" for layout, says in LAYOUTS.items()),
+            f"Say how the files are arranged. Their names suggest --from {layout}.",
+            *(f"  --from {name:<12}{says}" for name, says in LAYOUTS.items()),
+            "To join or separate particular files, give each of those students a folder, or use the page Grade traces.",
         ],
         "unsigned": [
             "Say what unverified work earns, as a percentage of its points: --unsigned PERCENT, from 0 to 100.",

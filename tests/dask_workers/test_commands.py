@@ -97,7 +97,18 @@ def test_grade_gives_the_same_grades_without_sending_the_key(cluster, sent, run,
         archive.writestr("unsigned.trace.jsonl", session(participant="Di"))
         archive.writestr("binary.trace.jsonl", b"\xff\x00\xfe")
         archive.writestr("damaged.zip", "not an archive")
-    command = ["grade", "class.zip", "--lesson", LESSON, "--key", "key", "--format", "json"]
+    command = [
+        "grade",
+        "class.zip",
+        "--lesson",
+        LESSON,
+        "--key",
+        "key",
+        "--from=files",
+        "--unsigned=0",
+        "--format",
+        "json",
+    ]
     local = run(*command, "--workers", "1")
     assert all(f'"{status}"' in local[1] for status in ("verified", "not_verified", "unreadable"))
     assert run(*command, *cluster) == local

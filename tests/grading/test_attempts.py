@@ -78,6 +78,8 @@ def test_copies_are_flagged_and_a_later_file_does_not_undo_a_mistake(tmp_path):
     assert problem_points(document) == {"Ada": 60, "Ben": 60, "Cy": 15}
     assert "These students have the same generated problem, so one may have copied it: Ada; Ben" in document["notes"]
     assert problem_points(overview(tmp_path, files, problems=50))["Ada"] == 15
+    document = overview(tmp_path, files, problems=100)
+    assert ([each["points"] for each in document["students"]], document["possible"]) == ([10, 10, 2.5], 10)
 
 
 def test_problems_count_even_if_nobody_has_answered_any(tmp_path):
@@ -130,6 +132,8 @@ def test_no_edit_of_a_saved_file_stays_verified(tmp_path):
     }
     pages = {how: repacked(honest, each) for how, each in edited.items()}
     pages |= {"name": honest.replace('"Ada"', '"Ben"'), "browser": honest.replace('"b1"', '"b2"')}
+    pages["name and no signature"] = pages["no signature"].replace('"Ada"', '"Ben"')
+    pages["only a trace"] = repacked(honest, {"trace": files["trace"]})
     assert len(pages) > 40
 
     document = overview(tmp_path, pages | {"untouched": repacked(honest, files)})

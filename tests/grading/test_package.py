@@ -17,10 +17,12 @@ from app.learning.judging.assignment import read_assignment, write_assignment
 from app.learning.judging.compile import assignments_of
 from app.learning.judging.rubric import read_rubric
 from app.teaching.autograders.package import grade_package, program_package
+from app.teaching.grading.choices import Choices
 from app.teaching.grading.judge import Grader
 from app.teaching.grading.naming import Person
 from app.teaching.grading.stages import assignment_of_stages
 from tests.catalogue import built_in_lessons
+from tests.grading.classes import attempt, signed_page
 from tests.grading.gradescope import METADATA, Autograder, run_together
 from tests.grading.sessions import KEY, LESSON, assignment, changed, session, signed
 
@@ -147,6 +149,16 @@ def test_roster_rejects_a_trace_recorded_by_another_student(tmp_path: Path, reco
     document = autograder.run()
     assert document["score"] == score
     assert ("not by the student who handed it in" in document["output"]) == (score == 0)
+
+
+@pytest.mark.slow
+def test_answers_to_problems_in_another_students_file_earn_nothing(tmp_path: Path) -> None:
+    roster = {name: Person(name, email=f"{name}@example.edu") for name in ("Ada", "Ben")}
+    [graded] = Choices(unsigned=0).apply({LESSON: assignment()}).values()
+    autograder = Autograder(tmp_path, grade_package(graded, KEY, roster))
+    page = signed_page("Ben", [session(participant="Ben")], [attempt(1)])
+    (autograder.submission / "a.html").write_text(page, encoding="utf-8")
+    assert autograder.run()["score"] == 0
 
 
 @pytest.mark.slow

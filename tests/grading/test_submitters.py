@@ -97,14 +97,27 @@ def test_a_layout_that_every_entry_fits_is_taken(tmp_path, paths, layout, studen
     assert (doubts(grades), grades.owned.sorting.layout, sorted(points(grades))) == ([], layout, students)
 
 
-def test_a_folder_joins_the_traces_that_the_lab_has_named(tmp_path):
-    files = {
-        "ada/orbital-raft-a1-main.trace.jsonl": trace("a1"),
-        "ada/orbital-raft-a2-main.trace.jsonl": trace("a2", SECOND),
-        "ben/x.html": page("Ben", "b"),
-    }
-    grades = grades_of(tmp_path, files)
-    assert (doubts(grades), points(grades)) == ([], {"ada": 34, "ben": 15})
+@pytest.mark.parametrize(
+    ("paths", "layout", "expected"),
+    [
+        ([f"cs_452_1_{FIRST}.jsonl", f"cs_452_2_{SECOND}.jsonl"], "canvas", {"cs": 34}),
+        (
+            ["ada/orbital-raft-a1-main.jsonl", "ada/orbital-raft-a2-main.jsonl", "ben/x.jsonl"],
+            "folders",
+            {"ada": 34, "ben": 15},
+        ),
+    ],
+)
+def test_a_layout_joins_unlinked_traces_only_once_it_is_chosen(tmp_path, paths, layout, expected):
+    files = {path: trace(path, scenario) for path, scenario in zip(paths, (FIRST, SECOND, FIRST), strict=False)}
+    assert len(doubts(grades_of(tmp_path, files))) == 1
+    assert points(grades_of(tmp_path, files, layout=layout)) == expected
+
+
+def test_folders_with_the_same_name_in_their_files_may_be_weeks(tmp_path):
+    files = {"week1/a.html": page("Ada", "1", browser="x"), "week2/a.html": page("Ada", "2", SECOND, browser="x")}
+    assert len(doubts(grades_of(tmp_path, files))) == 1
+    assert points(grades_of(tmp_path, files, layout="files")) == {"Ada": 34}
 
 
 @pytest.mark.parametrize(
@@ -112,7 +125,7 @@ def test_a_folder_joins_the_traces_that_the_lab_has_named(tmp_path):
     [
         (["cs_452_1_ada.jsonl", "cs_452_2_ben.jsonl"], "different names", "files", ["cs_452_1_ada", "cs_452_2_ben"]),
         (["cs_452_1_x.jsonl", "cs_452_2_x.jsonl"], "share no run", "files", ["cs_452_1_x", "cs_452_2_x"]),
-        (["cs_1_1_x.jsonl", "cs_2_2_x.jsonl"], "the same name", "canvas", ["cs (1)", "cs (2)"]),
+        (["cs_1_1_x.jsonl", "cs_2_2_x.jsonl"], "the same student's name", "canvas", ["cs (1)", "cs (2)"]),
         (["s1/ada.jsonl", "s1/ben.jsonl", "s2/cy.jsonl"], "different names", "files", ["ada", "ben", "cy"]),
         (["ada/x.jsonl", "ben.jsonl"], "others: ben.jsonl", "folders", ["ada", "ben"]),
         (["ada/x.jsonl", "ada/y.jsonl", "ada/z.jsonl"], "", "folders", ["ada"]),
@@ -123,7 +136,12 @@ def test_a_folder_joins_the_traces_that_the_lab_has_named(tmp_path):
             "canvas",
             ["ada", "ben", "cy"],
         ),
-        (["ada.jsonl", "ada (2).jsonl"], "the same name", "files", ["ada (ada (2).jsonl)", "ada (ada.jsonl)"]),
+        (
+            ["ada.jsonl", "ada (2).jsonl"],
+            "the same student's name",
+            "files",
+            ["ada (ada (2).jsonl)", "ada (ada.jsonl)"],
+        ),
     ],
 )
 def test_an_unclear_layout_has_to_be_chosen(tmp_path, paths, says, layout, students):
@@ -142,12 +160,12 @@ def test_traces_of_several_scenarios_are_not_joined_by_their_file_names(tmp_path
 
 
 def test_namesakes_are_separate_until_the_instructor_joins_them(tmp_path):
-    files = {"a.html": page("Wei Wang", "1"), "b.html": page("wei  wang", "2", SECOND)}
+    files = {"a.html": page("Wei Wang", "1"), "b.html": page("wang,  wei", "2", SECOND)}
     assert len(doubts(grades_of(tmp_path, files))) == 1
     grades = grades_of(tmp_path, files, read_roster("name,id\nWei Wang,S1\n"), layout="files")
-    assert points(grades) == {"Wei Wang (a.html)": 15, "wei  wang (b.html)": 19}
+    assert points(grades) == {"Wei Wang (a.html)": 15, "wang,  wei (b.html)": 19}
     [note] = grades.ambiguity_notes
-    assert note.endswith("from one student. Counted for: Wei Wang (a.html); wei  wang (b.html)")
+    assert note.endswith("from one student. Counted for: Wei Wang (a.html); wang,  wei (b.html)")
     assert points(grades_of(tmp_path, files, layout="files", joins={1: 0})) == {"Wei Wang": 34}
     [anonymous] = submissions_in(tmp_path / "class.zip").grades(CHOICES, None, {}, with_names=False).ambiguity_notes
     assert "Wei" not in anonymous
@@ -172,7 +190,7 @@ def test_one_submission_that_may_be_two_students_can_be_separated(tmp_path):
 
 def test_files_that_only_look_like_canvas_are_not_listed_under_a_prefix(tmp_path):
     files = {"lab_3_12_work.html": page("Ann Lee", "1"), "hw_1_2_x.html": page("王伟", "2")}
-    assert "isn't the one in front" in doubts(grades_of(tmp_path, files))[0]
+    assert "don't match the names typed" in doubts(grades_of(tmp_path, files))[0]
 
 
 def test_an_id_counts_only_if_the_name_beside_it_agrees(tmp_path):
@@ -191,8 +209,23 @@ def test_an_id_counts_only_if_the_name_beside_it_agrees(tmp_path):
     assert ids({path: trace(path) for path in paths}) == {"team (1)": "", "de Lovelace, Adá": "4711", "wangwei (6)": ""}
     folders = {"S0/a.html": page("Grace", "1"), "S1/a.html": page("Ben Stone", "2"), "S2/a.jsonl": trace("3")}
     assert ids(folders) == {"Hopper, Grace": "1", "S1": "", "Wang, Wei": "5"}
+    folders = {"S0/a.html": page("Wei Hopper", "1"), "S2/Grace Hopper.jsonl": trace("2")}
+    assert ids(folders) == {"S0": "", "S2": ""}
+    assert ids({"wang_5_1_x.jsonl": trace("1")}) == {"wang (5)": ""}
+    gradebook = [Person("Tan, Ana", canvas_id="11"), Person("Li, Li", canvas_id="12")]
+    assert ids({path: trace(path) for path in ("tanana_11_1_x.jsonl", "lili_12_2_x.jsonl")}) == {
+        "Tan, Ana": "11",
+        "Li, Li": "12",
+    }
     gradebook = []
     assert ids({"ada_4711_902_x.jsonl": trace("1")}) == {"ada": ""}
+
+
+def test_a_name_may_agree_with_the_gradebook_and_not_with_the_roster(tmp_path):
+    roster, gradebook = read_roster("name,id\nJoerg Mueller,S1\n"), [Person("Müller, Jörg", "S1", canvas_id="7")]
+    assert points(grades_of(tmp_path, {"müllerjörg_7_1_x.jsonl": trace("1")}, roster, gradebook)) == {
+        "Joerg Mueller": 15
+    }
 
 
 def test_a_chinese_name_from_moodle_is_found_on_the_roster(tmp_path):

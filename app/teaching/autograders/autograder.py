@@ -51,7 +51,9 @@ def grade(source: Path, submission: Path, about: Submission) -> dict[str, Any]:
     sheet = sheet_of("", assignment, results)
     if assignment.problem_points:
         exercises = {name: Exercise(**each) for name, each in problems["exercises"].items()}
-        attempts = [judge_file(exercises, key, file) for file in inventory.with_attempts]
+        checked = zip(inventory.traces, found, results, strict=True)
+        foreign = {trace.submitted for trace, before, after in checked if before.verified and not after.verified}
+        attempts = [judge_file(exercises, key, file) for file in inventory.with_attempts if file not in foreign]
         sheet = replace(sheet, problems=score_attempts(sheet, exercises, attempts, about.created_s))
     document = gradescope_document(sheet)
     if not found:

@@ -114,19 +114,19 @@ def score_attempts(
 
     def score(exercise: Exercise, attempts: Iterable[CheckedAttempt]) -> ProblemResult:
         own = [replace(each.outcome, at_s=max(each.outcome.at_s, handed_in_s)) for each in attempts]
-        # The lab lets a student go on after one correct answer. Only after a mistake does the rule of homework apply.
+        # In the lab, one correct answer completes a scenario, so the rule of homework applies only after a mistake.
         exercise = replace(exercise, needed=1, tries=1) if own and own[0].correct else exercise
         outcomes = {exercise.id: own[: exercise.tries]}
         return score_exercises([exercise], outcomes, assignment.problem_points / len(names), rubric)[0]
 
-    results = []
+    results, lacks_attempts = [], not any(files) and any(each.verified for each in sheet.results)
     for name in names:
         attempts = _merge(file.get(name, ()) for file in files)
         result = score(exercises[name], attempts)
         if not all(each.is_signed for each in attempts[: result.answered]):
             signed = score(exercises[name], (each for each in attempts if each.is_signed))
             result = add_unsigned(signed, result, rubric.unsigned or 0)
-        results.append(result if any(files) else replace(result, says=Grades.not_in_file()))
+        results.append(replace(result, says=Grades.not_in_file()) if lacks_attempts else result)
     return tuple(results)
 
 

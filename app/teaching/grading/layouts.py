@@ -17,7 +17,7 @@ import yaml
 
 from app.teaching.grading.choices import Layout
 from app.teaching.grading.sources import Source, SourceError
-from app.teaching.roster_files.people import Person, called
+from app.teaching.roster_files.people import Person, called, plain
 
 CANVAS: Final = re.compile(
     r"(?P<name>\S+?)(?P<late>_LATE|_late)?_(?P<id>[1-9]\d*)_[1-9]\d*_(?P<rest>.+)",
@@ -38,7 +38,7 @@ Students = tuple[tuple[str, Person], ...]
 
 
 @dataclass(slots=True, frozen=True)
-class Entry:
+class LayoutEntry:
     """A file or folder that a layout assigns to some students. `parent` is the path of the folder that it is in.
 
     `own_name` is the part of its name that the student chose, if a platform has put something in front of it.
@@ -72,7 +72,7 @@ def suggest_layout(files: Sequence[Source], metadata: Sequence[Source]) -> tuple
     return ("files", []) if len(loose) == len(files) else ("folders", loose)
 
 
-def find_entries(layout: Layout, files: Sequence[Source], metadata: Sequence[Source]) -> dict[Source, Entry]:
+def find_entries(layout: Layout, files: Sequence[Source], metadata: Sequence[Source]) -> dict[Source, LayoutEntry]:
     """Return the entry of each file that a layout assigns to somebody. The other files are loose."""
     match layout:
         case "canvas":
@@ -93,10 +93,12 @@ def _top(files: Sequence[Source]) -> int:
     return len(list(takewhile(lambda names: len(set(names)) == 1, levels)))
 
 
-def _by_name(files: Sequence[Source], read: Callable[[str, tuple[str, ...]], Entry | None]) -> dict[Source, Entry]:
+def _by_name(
+    files: Sequence[Source], read: Callable[[str, tuple[str, ...]], LayoutEntry | None]
+) -> dict[Source, LayoutEntry]:
     """Return the outermost entry with a platform's name, from the top on. Only a single student's is above the top."""
 
-    def search(first: int) -> dict[Source, Entry]:
+    def search(first: int) -> dict[Source, LayoutEntry]:
         entries = {}
         for file in files:
             place = file.place
@@ -108,42 +110,43 @@ def _by_name(files: Sequence[Source], read: Callable[[str, tuple[str, ...]], Ent
     return search(_top(files)) or search(1)
 
 
-def _canvas(name: str, parent: tuple[str, ...]) -> Entry | None:
+def _canvas(name: str, parent: tuple[str, ...]) -> LayoutEntry | None:
     if found := CANVAS_ANONYMOUS.fullmatch(name):
         student = found["name"], Person(found["name"])
     elif found := CANVAS.fullmatch(name):
         student = f"{found['name']} {found['id']}", Person(found["name"], canvas_id=found["id"])
     else:
         return None
-    return Entry((student,), parent, found["rest"], found["late"] is not None)
+    return LayoutEntry((student,), parent, found["rest"], found["late"] is not None)
 
 
-def _moodle(name: str, parent: tuple[str, ...]) -> Entry | None:
+def _moodle(name: str, parent: tuple[str, ...]) -> LayoutEntry | None:
     if (found := MOODLE.fullmatch(name)) is None:
         return None
     person = Person(found["name"].strip())
-    return Entry(((f"{person.name} {found['number'] or ''}".strip(), person),), parent, found["rest"])
+    return LayoutEntry(((f"{person.name} {found['number'] or ''}".strip(), person),), parent, found["rest"])
 
 
-def _folders(files: Sequence[Source]) -> dict[Source, Entry]:
+def _folders(files: Sequence[Source]) -> dict[Source, LayoutEntry]:
     top = _top(files)
-    # Without any subfolder, the folder that the files are in is the only student's.
-    depth = top - 1 if top and all(len(file.place) == top + 1 for file in files) else top
+    # Without any subfolder, the folder that the files are in may be the only student's.
+    is_one_student = top and len({plain(file.author) for file in files} - {""}) <= 1
+    depth = top - 1 if is_one_student and all(len(file.place) == top + 1 for file in files) else top
     entries = {}
     for file in (each for each in files if len(each.place) > depth + 1):
         folder = file.place[depth]
         name = bare_name(folder if depth else Path(folder).resolve().name)
-        entries[file] = Entry(((folder, called(name)),), file.place[:depth])
+        entries[file] = LayoutEntry(((folder, called(name)),), file.place[:depth])
     return entries
 
 
-def _gradescope(files: Sequence[Source], metadata: Sequence[Source]) -> dict[Source, Entry]:
+def _gradescope(files: Sequence[Source], metadata: Sequence[Source]) -> dict[Source, LayoutEntry]:
     exports = {each.place[:-1]: _read_submitters(each) for each in metadata}
-    entries: dict[Source, Entry] = {}
+    entries: dict[Source, LayoutEntry] = {}
     for file in files:
         for depth, name in enumerate(file.place):
             if students := exports.get(file.place[:depth], {}).get(name):
-                entries.setdefault(file, Entry(students, file.place[:depth]))
+                entries.setdefault(file, LayoutEntry(students, file.place[:depth]))
     return entries
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Final
 
@@ -92,7 +92,7 @@ def owners_of(
             owned.late.add(key)
         if submitter.known_by == "platform" and not _is_own(submitter, students, key, result.participant):
             owned.notes.append((students[submitter.key][0], result.participant))
-        # A signed trace counts for its participant, but a copy of it was handed in by somebody else.
+        # A signed trace counts for its participant, but each copy is listed under the place that it's in.
         place = source.folders[-1] if source.folders else bare_name(source.file_name)
         submitted.append((place if submitter.known_by == "participant" else students[submitter.key][0], result))
     owned.same_files = _find_same_files(submitted)
@@ -153,6 +153,10 @@ def _students(
     positions = sorted(set(first))
     distinct = [known[at] for at in positions]
     listed_names = {person.name for person in distinct}
+    all_names = set(map(name_words, known)) - {frozenset[str]()}
+    entries: dict[int, list[Person]] = {}
+    for position, person in zip(first, known, strict=True):
+        entries.setdefault(position, []).append(person)
     students: dict[str, _Student] = {}
     # Two folders with the same name are different students, but a folder and a participant may be the same one.
     for source in SOURCES:
@@ -160,7 +164,7 @@ def _students(
         found = match([_as_listed(each.person, listed_names) for each in own], distinct)
         namesakes = Counter(each.person.name for each in own)
         for at, owner in enumerate(own):
-            if at in found and _name_agrees(owner, distinct[found[at]]):
+            if at in found and _name_agrees(owner, entries[positions[found[at]]], all_names):
                 entry = positions[found[at]]
                 students[owner.key] = names[entry], known[entry]
             else:
@@ -173,17 +177,27 @@ def _students(
     return students
 
 
-def _name_agrees(owner: Submitter, listed: Person) -> bool:
-    """Return False if an ID in a file's or folder's name leads to a listed student, and the name beside it doesn't."""
-    words = name_words(listed)
+def _name_agrees(owner: Submitter, entries: Sequence[Person], all_names: Container[frozenset[str]]) -> bool:
+    """Return False if an ID in a file's or folder's name leads to a listed student, and the name beside it doesn't.
+
+    `entries` are that student's rows in the roster and the gradebook.
+    """
+    names = list(map(name_words, entries))
     if owner.person.canvas_id:
-        # Canvas runs the words of a name together.
-        rest = "".join(name_words(owner.person))
-        for word in sorted(words, key=len, reverse=True):
-            rest = rest.replace(word, "")
-        return not rest
-    is_identifier = plain(owner.person.name) in map(plain, identifiers_of(listed).values())
-    return not (is_identifier and owner.written_name) or bool(words & name_words(Person(owner.written_name)))
+        return any(_is_run_together(owner.person, words) for words in names)
+    if plain(owner.person.name) not in {plain(value) for each in entries for value in identifiers_of(each).values()}:
+        return True
+    if written := name_words(Person(owner.written_name)):
+        return any(written <= words or words <= written for words in names)
+    file_name = name_words(Person(owner.file_name))
+    return file_name in names or file_name not in all_names
+
+
+def _is_run_together(person: Person, words: frozenset[str]) -> bool:
+    """Return whether a name from Canvas consists of at least two words of a name, if that has as many."""
+    parts = name_words(person)
+    used = [word for word in words if any(word in part for part in parts)]
+    return all(re.fullmatch(f"({'|'.join(words)})+", part) for part in parts) and len(used) >= min(2, len(words))
 
 
 def _unlisted(person: Person, *, is_ambiguous: bool, has_list: bool) -> Person | None:

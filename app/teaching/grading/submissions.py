@@ -139,6 +139,9 @@ class Submissions:
             else each
             for each in self.results
         ]
+        if choices.problem_percent >= 100:
+            lessons = {lesson for lesson, each in assignments.items() if each.problem_points}
+            results = [_without_points(each) if each.lesson in lessons else each for each in results]
         exercises = exercises_by_scenario({name: each for name, each in assignments.items() if each.problem_points})
         attempts = {
             file: {name: own for name, own in found.items() if name in exercises}
@@ -204,6 +207,12 @@ class Submissions:
 
 def _ask_about_unsigned(files: Sequence[Source], key: bytes | None) -> OpenChoice:
     return OpenChoice("unsigned", Grades.no_key() if key is None else Grades.unsigned_files(list_files(files)))
+
+
+def _without_points(result: Result) -> Result:
+    """Return a result as it would be if it had been replayed after the problems were given all points."""
+    goals = tuple(replace(each, worth=0) for each in result.goals)
+    return replace(result, goals=goals, answers=tuple(replace(each, worth=0, earned=0) for each in result.answers))
 
 
 def _signed(results: Sequence[Result], assignments: Mapping[str, GradedLesson]) -> list[Result]:

@@ -13,7 +13,7 @@ from typing import Final, Literal, TypeVar
 
 from app.learning.judging.results import Result
 from app.teaching.grading.choices import Choices, Layout
-from app.teaching.grading.layouts import Entry, bare_name, find_entries, suggest_layout
+from app.teaching.grading.layouts import LayoutEntry, bare_name, find_entries, suggest_layout
 from app.teaching.grading.naming import PSEUDONYM
 from app.teaching.grading.sources import Source
 from app.teaching.grading.texts import Grades
@@ -35,7 +35,8 @@ class Submitter:
     person: Person
     known_by: KnownBy
     written_name: str = field(default="", compare=False)
-    """The name in the files of a folder, which may be called by an identifier."""
+    file_name: str = field(default="", compare=False)
+    """The name in a folder's file, and that file's own name. The folder may be called by an identifier."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -44,7 +45,7 @@ class _File:
 
     source: Source
     results: Sequence[Result]
-    entry: Entry | None
+    entry: LayoutEntry | None
     participant: str
 
     @cached_property
@@ -65,7 +66,7 @@ class _File:
 
     @cached_property
     def name(self) -> str:
-        """The name that is compared with those of other files. It is empty if the file has none of a student's."""
+        """The name that linked files must share to be joined. It is empty if the file has none of a student's."""
         ids = {scenario for _, scenario in self.scenarios}
         says_nothing = not ids or self.file_name in ids or self.file_name.startswith(LAB_PREFIX)
         return plain(self.written_name or ("" if says_nothing else self.file_name))
@@ -205,14 +206,10 @@ def _can_join(file: _File, name: str, bundle: Bundle) -> bool:
 def _find_joined(bundles: Sequence[Bundle]) -> Iterator[Ambiguity]:
     """Yield the bundles that the layout gives to a single student, although they may be several students'."""
     for owner, own in _grouped(bundles, lambda each: _owner(each.first)).items():
-        if len(owner) != 1:
-            continue
-        scenarios = [scenario for each in own for scenario in each.scenarios]
-        names = [each.first.name for each in own if each.first.name]
-        if len(set(names)) > 1:
-            yield Ambiguity(Grades.names_differ(), own)
-        elif len(names) > 1 or len(set(scenarios)) < len(scenarios):
-            yield Ambiguity(Grades.unrelated(), own)
+        readable = [each for each in own if each.scenarios or each.first.written_name]
+        if len(owner) == 1 and len(readable) > 1:
+            has_several_names = len({each.first.name for each in readable} - {""}) > 1
+            yield Ambiguity(Grades.names_differ() if has_several_names else Grades.unrelated(), own)
 
 
 def _find_separated(bundles: Sequence[Bundle], layout: Layout) -> Iterator[Ambiguity]:
@@ -221,7 +218,7 @@ def _find_separated(bundles: Sequence[Bundle], layout: Layout) -> Iterator[Ambig
     is_reliable = layout not in ("canvas", "files")
     firsts = [each for each in bundles if each.joins == each.number]
     names = _grouped(
-        ((name_words(person) or person.name, each) for each in firsts for person in _people(each.first)),
+        ((_name_key(person), each) for each in firsts for person in _people(each.first, layout)),
         lambda pair: pair[0],
     )
     links = _grouped(
@@ -250,7 +247,7 @@ def _find_separated(bundles: Sequence[Bundle], layout: Layout) -> Iterator[Ambig
 def _find_nameless(bundles: Sequence[Bundle]) -> Iterator[Ambiguity]:
     """Yield the loose files without a name in them, and those that they could complete.
 
-    A trace has one scenario, so a student may need several. That is clear only if everybody has handed in the same.
+    A trace has one scenario, so a student may need several, unless all files have the same scenarios.
     """
     loose = [each for each in bundles if each.first.entry is None and each.scenarios]
     nameless = {frozenset(each.scenarios) for each in loose if not each.first.written_name}
@@ -274,16 +271,22 @@ def _are_participants(bundles: Sequence[Bundle]) -> bool:
 
 def _is_named_otherwise(file: _File) -> bool:
     """Return whether a file seems to be from Canvas, but the name in front has no word of the name in the file."""
-    person = _people(file)[0]
+    person = _people(file, "canvas")[0]
     if not person.canvas_id or not file.written_name or PSEUDONYM.fullmatch(file.written_name):
         return False
     return not any(word in part for word in name_words(Person(file.written_name)) for part in name_words(person))
 
 
-def _people(file: _File) -> list[Person]:
-    if file.entry is not None:
-        return [person for _, person in file.entry.students]
-    return [Person(file.written_name or file.file_name)]
+def _people(file: _File, layout: Layout) -> list[Person]:
+    """Return the names under which a file's student appears. A folder may be named after a week or a section."""
+    if file.entry is None:
+        return [Person(file.written_name or file.file_name)]
+    written = [Person(file.written_name)] if layout == "folders" and file.written_name else []
+    return [*(person for _, person in file.entry.students), *written]
+
+
+def _name_key(person: Person) -> Hashable:
+    return name_words(person) or person.name
 
 
 def _name_submitters(bundles: Sequence[Bundle], layout: Layout) -> None:
@@ -293,14 +296,14 @@ def _name_submitters(bundles: Sequence[Bundle], layout: Layout) -> None:
         # A bundle that the instructor has separated from its entry is loose.
         own[bundle] = _submitters(bundle.first, layout, is_loose=_owner(bundle.first) in owners)
         owners.add(_owner(bundle.first))
-    namesakes = _grouped((each for found in own.values() for each in found), lambda each: plain(each.person.name))
+    namesakes = _grouped((each for found in own.values() for each in found), lambda each: _name_key(each.person))
     has_several_inputs = len({source.given for each in bundles for source in each.sources}) > 1
     for bundle in bundles:
         if bundle not in own:
             bundle.submitters = bundles[bundle.joins].submitters
             continue
         first = (found := own[bundle])[0]
-        if first.known_by == "place" and len(namesakes[plain(first.person.name)]) > 1:
+        if first.known_by == "place" and len(namesakes[_name_key(first.person)]) > 1:
             source = bundle.first.source
             path = "/".join(source.place) if has_several_inputs else source.label
             found = [replace(first, key=f"{first.key} ({path})")]
@@ -313,7 +316,8 @@ def _submitters(file: _File, layout: Layout, *, is_loose: bool) -> list[Submitte
         person = Person(name) if PSEUDONYM.fullmatch(name) else called(name)
         return [Submitter(name, person, "participant" if file.participant else "place")]
     if layout == "folders":
-        return [Submitter(person.name, person, "place", file.written_name) for _, person in file.entry.students]
+        [(_, person)] = file.entry.students
+        return [Submitter(person.name, person, "place", file.written_name, file.file_name)]
     return [Submitter(key, person, "platform") for key, person in file.entry.students]
 
 

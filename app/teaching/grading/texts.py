@@ -53,17 +53,15 @@ class Grades(Texts):
     bad_archive = Text("the file cannot be opened as an archive: {error}")
 
     misfits = Text("These files don't fit the layout of the others: {files}")
-    named_otherwise = Text("These files look like Canvas's, but the name in them isn't the one in front: {files}")
+    named_otherwise = Text("These file names look like Canvas's, but don't match the names typed in the files: {files}")
     names_differ = Text("One submission has files with different names.")
     unrelated = Text("One submission has files that share no run or browser, so they may be from different students.")
-    same_name = Text("These files have the same name, but nothing else shows that they're from one student.")
+    same_name = Text("These files have the same student's name, but nothing else shows that they're from one student.")
     shared_runs = Text("These files seem to be from different students, but they share a run, browser or participant.")
     no_names = Text("Some files have no student's name in them, so they may belong with other files.")
     with_files = Text("{says} Files: {files}")
     ambiguous = Text("{reason} Counted for: {students}")
-    unsigned_files = Text(
-        "These files were edited, or their work was done elsewhere, so they can't be verified: {files}"
-    )
+    unsigned_files = Text("These files have work without this server's signature, so it can't be verified: {files}")
     no_key = Text("Without the server's signing key, no file can be verified.")
     unused_scenarios = Text("The maximum includes {count:scenario|scenarios} that nobody handed in.")
     unused_problems = Text("Generated problems give {percent}% of the points, but no file has answers to any.")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from collections import deque
 from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import Executor, Future, ProcessPoolExecutor
@@ -26,6 +27,8 @@ from raft_core.trace.record import Header
 FEW: Final = 6
 """Up to this many traces are graded in-process, which is faster than starting workers."""
 MAX_BATCH_SIZE: Final = 16
+UNSIGNED_FILES: Final = re.compile(rb'\A[^\n]*"engine":"0\.(\d|10|11)\.')
+"""The header of a trace from a version that didn't sign saved work as a whole."""
 
 Report = Callable[[int, int], None]
 _graders: list[Grader] = []
@@ -168,9 +171,14 @@ def grade_one(grader: Grader, source: Source) -> Result:
 
 
 def _signature_of(grader: Grader, source: Source, content: bytes) -> Signature:
-    """Check a trace's signature, and that of the file it is in. Files of version 0.11.0 and earlier have none."""
-    is_edited = grader.key is not None and source.signature and not source.is_signed_by(grader.key)
-    return "wrong" if is_edited else grader.signature_of(content)
+    """Check a trace's signature, and that of the saved work that it's in."""
+    signature = grader.signature_of(content)
+    if grader.key is None or signature != "valid":
+        return signature
+    if source.signature:
+        return "valid" if source.is_signed_by(grader.key) else "wrong"
+    is_in_saved_work = source.is_in_page and (source.author or source.browser)
+    return "missing" if is_in_saved_work and not UNSIGNED_FILES.search(content) else "valid"
 
 
 def _failure(name: str, error: Exception) -> Result:

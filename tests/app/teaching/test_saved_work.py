@@ -152,7 +152,7 @@ def test_a_file_counts_for_its_name_unless_it_is_in_a_students_own_folder(served
     pages = {name: save(student.person, student.traces, name)["page"] for name in ("Ada O'Neil", "Ben", "")}
     layouts = [
         ({"week 3/a.html": "Ada O'Neil"}, [], ["Ada O'Neil"]),
-        ({"S1/a.html": "Ben", "S2/a.html": "Ben"}, [], ["S1", "S2"]),
+        ({"S1/a.html": "Ben", "S2/a.html": "Ada O'Neil"}, [], ["S1", "S2"]),
         (
             {"one/a.html": "Ada O'Neil", "one/b.html": "Ben", "two/c.html": "Ben"},
             ["--from=files"],

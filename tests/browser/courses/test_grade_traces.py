@@ -19,7 +19,9 @@ def test_from_the_home_page_to_a_csv_and_a_wrong_answer(page, server, tmp_path):
     for name, content in handed_in.items():
         (tmp_path / f"{name}.trace.jsonl").write_bytes(content)
     for file, scenario in (("a.html", "an-election"), ("b.html", "split-votes")):
-        (tmp_path / file).write_text(saved_page("Wei", [signed(trace(file, scenario), key).decode()]), encoding="utf-8")
+        (tmp_path / file).write_text(
+            saved_page("Wei", [signed(trace(file, scenario), key).decode()], key=key), encoding="utf-8"
+        )
 
     page.goto(server.url)
     page.get_by_role("navigation").get_by_role("link", name="Teach").click()

@@ -129,7 +129,7 @@ export function problemChoices({ has_problems, problem_percent }, choices, onCho
   if (!has_problems) return null;
   const state = { percent: choices.problems || String(problem_percent) };
   function change() {
-    choices.problems = String(Math.min(100, Math.max(0, Number(state.percent))));
+    choices.problems = state.percent && String(Math.min(100, Math.max(0, Number(state.percent))));
     onChoice();
   }
   return fieldRow(field(t("Percentage of the points for generated problems"), state, "percent", {
@@ -145,7 +145,7 @@ export function problemChoices({ has_problems, problem_percent }, choices, onCho
 
 const explainUnsigned = () =>
   muted(t(
-    "Files from the static site or from a student's own computer don't have this server's signature. Edited files don't have it either, and the server can't tell which is which. The replay still proves what the cluster did, but it can't verify the name, the answers or the times.",
+    "Work from the static site or a student's own computer doesn't have this server's signature, and neither do answers to problems from version 0.11.0. Edited files don't have it either, and the server can't tell which is which. The replay still proves what the cluster did, but it can't verify the name, the answers or the times.",
   ));
 
 /**
@@ -178,11 +178,12 @@ function unsignedFields(state, onChoice) {
  * @param {Choices} choices
  * @param {() => unknown} onChoice
  */
-export function signatureChoices({ has_unsigned }, choices, onChoice) {
-  if (!has_unsigned) return null;
+export function signatureChoices(grades, choices, onChoice) {
+  if (!grades.has_unsigned) return null;
   return html`
     <section class="open-choice unsigned card">
       <h2>${t("Some files are unsigned")}</h2>
+      ${reasonsFor(grades, "unsigned").map((says) => html`<p>${says}</p>`)}
       ${explainUnsigned()}
       ${unsignedFields(choices, onChoice)}
     </section>

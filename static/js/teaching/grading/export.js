@@ -88,7 +88,7 @@ export function openExport(path) {
           type: "number",
           min: 0.01,
           hint: state.form === "canvas-csv"
-            ? t("Defaults to those in the gradebook.")
+            ? t("Used only if the gradebook doesn't have them.")
             : t("Moodle doesn't export them."),
         }),
       ),

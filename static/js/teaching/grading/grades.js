@@ -148,8 +148,8 @@ function table(graded) {
       <tr>
         <th scope="row">${student.name}${student.is_late && html`${" "}<span class="chip">${t("Late")}</span>`}</th>
         <td class="numeric num total">${shownPoints(student.points)}</td>
-        ${columns.map((scenario) => cell(graded, index, scenario))}
         ${problems > 0 && problemCell(student)}
+        ${columns.map((scenario) => cell(graded, index, scenario))}
       </tr>
     `
   );
@@ -160,8 +160,8 @@ function table(graded) {
           <tr>
             <th scope="col">${t("Student")}</th>
             ${heading(t("Total"), possible)}
-            ${columns.map((scenario) => heading(scenario.title, scenario.possible))}
             ${problems > 0 && heading(t("Generated problems"), problems)}
+            ${columns.map((scenario) => heading(scenario.title, scenario.possible))}
           </tr>
         </thead>
         <tbody>${rows}</tbody>

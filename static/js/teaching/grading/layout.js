@@ -12,7 +12,7 @@ import { reasonsFor } from "./choices.js";
 
 /** Return the name and the description of each layout. */
 const layouts = () => ({
-  files: [t("Loose files"), t("Each file is another student's, unless it shares a name and a run or browser.")],
+  files: [t("Loose files"), t("Each file is from a different student, unless they share a name and a run or browser.")],
   folders: [t("A folder for each student"), t("Each folder or archive is one student's. Other files are loose.")],
   canvas: [t("Canvas's download"), t("The name and number in front of each file say whose it is.")],
   moodle: [t("Moodle's download"), t("The name in front of each folder or file says whose it is.")],
@@ -25,7 +25,7 @@ const layouts = () => ({
  * @param {() => unknown} onChoice
  */
 function choose(choices, layout, onChoice) {
-  // Each layout numbers the bundles of files anew.
+  // The numbers of the bundles depend on the layout.
   Object.assign(choices, { layout, joins: {} });
   onChoice();
 }
@@ -45,6 +45,7 @@ export function layoutQuestion(grades, choices, onChoice) {
     <section class="open-choice layout-question card">
       <h2>${t("How are these files arranged?")}</h2>
       ${reasons.map((says) => html`<p>${says}</p>`)}
+      ${grades.layout && html`<p>${t("The names suggest: {layout}.", { layout: layouts()[grades.layout][0] })}</p>`}
       <ul>${options}</ul>
       ${muted(t("You can change this afterward, and join or separate the files that are unclear."))}
     </section>

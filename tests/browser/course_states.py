@@ -21,7 +21,12 @@ def create_course(
     body = {"title": "Distributed Systems", "owner": "Dr. Okafor", "ends": now + 90 * DAY_S, "roster": roster}
     course = ask(request, url, "/api/courses", body)["id"]
     for number in range(1, projects + 1):
-        project = {"kind": "project", "title": f"Project {number}", "due": now + DAY_S}
+        project = {
+            "kind": "project",
+            "title": f"Project {number}",
+            "due": now + DAY_S,
+            "options": {"trust_reports": True},
+        }
         ask(request, url, f"/api/courses/{course}/assignments", project)
     return course
 

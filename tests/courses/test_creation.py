@@ -132,6 +132,7 @@ def complete(term, ada, assignment, keys):
     """Do all of an assignment correctly."""
     kind, options = assignment["kind"], assignment["options"]
     if kind == "project":
+        term.change(assignment, options={"trust_reports": True})
         term.upload(ada, assignment, *options["stages"])
     elif kind == "lecture":
         path = term.present(term.owner, assignment)

@@ -151,6 +151,7 @@ def test_everything_is_kept_until_the_announced_date_and_then_deleted(term, monk
     for each in (path, f"/api/homework/{homework['target']}"):
         assert term.owner.ask("GET", f"{each}/retention")["expires_at"] == expires_at
 
+    term.owner.ask("POST", f"{term.path}/allow-deletion", {})
     now = expires_at - DAY
     monkeypatch.setattr(context.courses, "clock", lambda: now)
     monkeypatch.setattr(context.homework, "_clock", lambda: now)

@@ -178,7 +178,7 @@ def test_export_of_a_lecture_tells_namesakes_apart_and_says_of_no_follower_that_
     term, lecture, tmp_path, capsys
 ):
     (export := tmp_path / "export.zip").write_bytes(term.owner.client.get(f"{lecture[1]}/traces?names=true").content)
-    assert grade_export(capsys, export)[0] == {"Wei Wang (S3)": (10, 10), "Wei Wang (S4)": (5, 10)}
+    assert grade_export(capsys, export, "--unsigned=100")[0] == {"Wei Wang (S3)": (10, 10), "Wei Wang (S4)": (5, 10)}
     table = term.owner.client.get(f"{lecture[1]}/gradebook").text
     assert ("Met by the class" in table, "continued alone" in table) == (True, False)
 

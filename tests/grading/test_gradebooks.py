@@ -10,6 +10,7 @@ import pytest
 
 from app.cli import main
 from app.cli.table_files import roster_in
+from app.teaching.grading.formats.export_texts import ExportError
 from app.teaching.grading.formats.exports import Destination, export
 from app.teaching.grading.naming import Naming, Person, RosterError, read_roster
 from app.teaching.grading.sheet import Book, book_of
@@ -53,15 +54,15 @@ def test_student_with_the_same_name_does_not_get_the_grade() -> None:
     roster = {"Wei": Person("Wei Wang", "S101")}
     filled = fill_in(gradebook(*TWO_OF_ONE_NAME), book("Wei"), Naming(roster=roster))
     assert filled == ({"5002": "15"}, [])
-    unknown = fill_in(gradebook(*TWO_OF_ONE_NAME), book("Wei Wang"), Naming(with_names=True))
-    assert unknown == ({}, ["Wei Wang"])
+    with pytest.raises(ExportError, match="Wei Wang is not in the gradebook, or shares a name"):
+        fill_in(gradebook(*TWO_OF_ONE_NAME), book("Wei Wang"), Naming(with_names=True))
 
 
 def test_matching_name_does_not_override_a_different_id() -> None:
     """Wei Wang (S101) has left the course, and the remaining Wei Wang is a different student."""
     roster = {"Wei": Person("Wei Wang", "S101")}
-    filled = fill_in(gradebook(TWO_OF_ONE_NAME[1]), book("Wei"), Naming(with_names=True, roster=roster))
-    assert filled == ({}, ["Wei Wang"])
+    with pytest.raises(ExportError, match="Wei Wang is not in the gradebook"):
+        fill_in(gradebook(TWO_OF_ONE_NAME[1]), book("Wei"), Naming(with_names=True, roster=roster))
 
 
 def test_canvas_id_is_not_matched_against_sis_id() -> None:

@@ -222,3 +222,14 @@ def test_command_names_each_option_that_it_needs_and_lowers_a_grade_only_if_aske
         assert "Ben" in capsys.readouterr().err
         platform.load(out.read_text(encoding="utf-8"))
         assert platform.grades == {(BEN, 1): grade}
+
+
+def test_an_identifier_does_not_put_a_score_into_the_row_of_another_name():
+    gradebook = "Student,ID,SIS User ID,Lab (1)\nPoints Possible,,,10\n"
+    gradebook += '"Other, Zed",5,71,\n"Lovelace, Ada",71,S1,\n"Wang, Wei",6,S2,\n'
+    people = {"ada": Person("Ada Lovelace", "71"), "wei": Person("王伟", "S2")}
+    exported = export_columns("canvas-csv", people, [Column("Lab", 10, {"ada": 3, "wei": 4})], Destination(gradebook))
+    assert exported.text.splitlines()[2:] == ['"Wang, Wei",6,S2,,,4']
+    assert "Ada Lovelace" in exported.notes[0]
+    with pytest.raises(ExportError, match="Ada Lovelace is not in the gradebook"):
+        export_columns("canvas-csv", people, [Column("Lab", 10, {"ada": 3})], Destination(gradebook))

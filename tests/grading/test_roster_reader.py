@@ -8,6 +8,7 @@ from app.cli.table_files import roster_in
 from app.common.errors import RequestError
 from app.teaching.courses.gradescope import read_scores
 from app.teaching.grading.formats.columns import Column
+from app.teaching.grading.formats.export_texts import ExportError
 from app.teaching.grading.formats.exports import Destination, export_columns, people_in
 from app.teaching.roster.names import read_identity
 from app.teaching.roster.upload import as_table, read_upload
@@ -232,8 +233,13 @@ def test_canvas_gradebook_is_read_like_a_roster():
     text = "Spring term\n" + (ROSTERS / "roster-canvas-test-student.csv").read_text(encoding="utf-8-sig")
     assert people_in("canvas-csv", text) == EXPECTED["canvas-test-student.csv"]
     slipped = {"gus": Person("Gus New", "S50", "st0")}
-    exported = export_columns("canvas-csv", slipped, [Column("Homework 1", 20, {"gus": 7})], Destination(text))
-    assert exported.notes[0].startswith("Gus New is not in the gradebook")
+    with pytest.raises(ExportError, match="Gus New is not in the gradebook"):
+        export_columns("canvas-csv", slipped, [Column("Homework 1", 20, {"gus": 7})], Destination(text))
+
+
+def test_a_row_that_is_missing_or_ungraded_has_no_score():
+    text = "Name,SID,Total Score,Max Points,Status\nAda,S1,0,10,Missing\nBen,S2,0,10,Ungraded\nCy,S3,0,10,Graded\n"
+    assert [score.person.name for score in read_scores(text)] == ["Cy"]
 
 
 def test_scores_are_read_like_rosters():

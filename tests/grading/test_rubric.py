@@ -165,6 +165,8 @@ def test_no_break_spaces_in_a_rubric_are_read_as_spaces(tmp_path) -> None:
         ("r.json", '{"points": {"a/b": 1, "a/b": 2}}', "a/b: this key appears 2 times"),
         ("r.yaml", "late_per_day: 010\n", "late_per_day: write 010 as a plain number"),
         ("r.yaml", "grace_minutes: 15:00\n", "grace_minutes: write 15:00 as a plain number"),
+        ("r.yaml", "total: 1.000\n", "total: 1.000 is ambiguous"),
+        ("r.yaml", "late_per_day: 10\n", "a late penalty needs a date"),
         ("r.yaml", "answers: no\n", "answers: false is not a value"),
         ("r.yaml", "points: 0\n", "points: 0 is not a value"),
         ("r.yaml", "due: 2027-02-30\n", "due: '2027-02-30' is not a time"),

@@ -192,6 +192,7 @@ def test_an_ungraded_lecture_link_can_be_used_again(browser, teacher, school):
 def test_an_expired_link_creates_no_course(browser, teacher, lab, monkeypatch):
     browser.launch("ada", "week-3")
     context, course = lab.context, browser.course
+    lab.run(context.courses.allow_deletion(course))
     expires_at = context.courses.expires_at(course)
     with monkeypatch.context() as patch:
         patch.setattr(context.courses, "clock", lambda: expires_at)

@@ -88,7 +88,10 @@ def rubric_in(path: Path) -> Rubric:
         raise RubricError(f"it cannot be read: {says}") from None
     if not document:
         raise RubricError("it is empty; write lines such as total: 100, or leave it out for the lesson's points")
-    return read_rubric(document)
+    rubric = read_rubric(document)
+    if rubric.late_per_day and rubric.due_s is None:
+        raise RubricError("late_per_day: a late penalty needs a date in the key due")
+    return rubric
 
 
 class _RubricLoader(yaml.SafeLoader):
@@ -102,6 +105,8 @@ class _RubricLoader(yaml.SafeLoader):
             # YAML reads 010 as 8, and 1:30 as 90.
             if value.tag.endswith((":int", ":float")) and re.match(r"0\d+$|.*:", value.value):
                 raise RubricError(f"{key.value}: write {value.value} as a plain number, without a leading 0 or a colon")
+            if value.tag.endswith(":float") and value.value.endswith(".000"):
+                raise RubricError(f"{key.value}: {value.value} is ambiguous; write it without the period")
         return _mapping_of([(self.construct_object(key), self.construct_object(value)) for key, value in node.value])
 
 

@@ -85,15 +85,18 @@ async def export_gradebook(courses: Courses, course: Course, wanted: wire.Export
     return Export(exported.text, (*notes, *remarks))
 
 
-def has_all_scores(courses: Courses, course: Course, wanted: wire.Export) -> bool:
-    """Return whether an export includes every assignment in which somebody has a score."""
+def is_complete(courses: Courses, course: Course, wanted: wire.Export, exported: Export) -> bool:
+    """Return whether an export has all of a course's grades. A platform's file has warnings if it leaves any out."""
     gradebook = courses.gradebook(course)
-    scored = [each for each in course.assignments.values() if gradebook.scores(each).points]
-    if any(wanted.lessons.values()):
+    scores = {each.id: gradebook.scores(each).points for each in course.assignments.values()}
+    default = [each.id for each in course.assignments.values() if gradebook.left_out(each) is None]
+    chosen = default if wanted.assignments is None else wanted.assignments
+    if any(wanted.lessons.values()) or (wanted.form != "csv" and exported.notes):
         return False
-    if wanted.assignments is None:
-        return all(gradebook.left_out(each) is None for each in scored)
-    return all(each.id in wanted.assignments for each in scored)
+    if any(course.students[student].dropped for points in scores.values() for student in points):
+        return False
+    finals = (gradebook.final(each, student.id) for each in course.assignments.values() for student in course.enrolled)
+    return all(each in chosen for each in scores if scores[each]) and all(each.status != "handed_in" for each in finals)
 
 
 def _names(course: Course, students: Iterable[str]) -> str:

@@ -22,6 +22,8 @@ from app.teaching.spreadsheets import TableError, TooManyRowsError, decimal_mark
 REQUIRED: Final = ("Total Score", "Max Points")
 TIME: Final = "Submission Time"
 MAX_CHECKS: Final = 4 * MAX_ROWS
+WITHOUT_SCORE: Final = ("missing", "ungraded")
+"""The statuses of rows whose total is not a score, even if it's a number."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -86,7 +88,8 @@ def read_scores(text: str, *, needs_times: bool = False) -> list[GradescopeScore
     mark = _decimal_mark(header, (row.cells for row in table.body))
     for row in table.body:
         cells, first = dict(zip(header, map(str.strip, row.cells), strict=False)), row.same_as or row.line
-        if row.person is not None and (cells["total score"] or plain(cells.get("status", "")) == "graded"):
+        status = plain(cells.get("status", ""))
+        if row.person is not None and status not in WITHOUT_SCORE and (cells["total score"] or status == "graded"):
             score = _score(students[first], cells, row.line, mark)
             if needs_times and score.submitted_at is None:
                 raise _bad_file(CourseErrors.no_submission_time(row.line))

@@ -95,6 +95,8 @@ class Courses:
         self._journal = journal
         self._retention = Retention(settings)
         self._gradebooks: dict[str, Gradebook] = {}
+        self._waiting: set[str] = set()
+        """The IDs of the expired courses that have been logged."""
 
     def now(self) -> float:
         """Return the current Unix time."""
@@ -165,10 +167,9 @@ class Courses:
     def waits_for_owner(self, course: Course) -> bool:
         """Return whether a course outlasts its date, because no owner has exported its current grades or agreed."""
         session, allowed_at = course.implicit_session, course.deletion_allowed_at
-        is_unused = session is not None and not (
-            course.students or any(each.graded for each in session.roster.members.values())
-        )
-        if self._retention.is_set_by_operator or course.preview_of or is_unused:
+        members = session.roster.members.values() if session is not None else ()
+        has_students = course.students or any(each.graded for each in members)
+        if self._retention.is_set_by_operator or course.preview_of or not has_students:
             return False
         if allowed_at is None:
             return True
@@ -179,7 +180,7 @@ class Courses:
         return any(allowed_at < at <= self.now() for at in times)
 
     async def allow_deletion(self, course: Course) -> None:
-        """Let a course be deleted once it has expired, unless it changes first. Raises RequestError."""
+        """Allow a course to be deleted once it has expired, unless it changes first. Raises RequestError."""
         if self.waits_for_owner(course):
             await course.log.write(DeletionAllowed())
 
@@ -349,9 +350,12 @@ class Courses:
         if course.is_implicit and not course.assignments:
             return True
         # Finding the last activity reads every vote, which is too slow for each tick.
-        if not course.preview_of and (
-            self.now() < self._retention.expires_at(course.ends) or self.waits_for_owner(course)
-        ):
+        if not course.preview_of and self.now() < self._retention.expires_at(course.ends):
+            return False
+        if self.waits_for_owner(course):
+            if course.id not in self._waiting and self.now() >= self.expires_at(course):
+                self._waiting.add(course.id)
+                logger.warning("an expired course is kept until its grades are exported", extra={"course": course.id})
             return False
         lecture = self.services.lectures.get(course.implicit_session.id) if course.implicit_session else None
         return self.now() >= self.expires_at(course) and not (lecture and len(lecture.subscribers))

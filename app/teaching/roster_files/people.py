@@ -58,7 +58,14 @@ def match_strictly(people: Sequence[Person], known: Sequence[Person]) -> dict[in
 
     `match` itself cannot change, because replaying a journal must find the same entries as before.
     """
-    return {at: other for at, other in match(people, known).items() if not contradicts(people[at], known[other])}
+    names = {name_words(each) for each in known if has_name(each)}
+
+    def is_another(person: Person, other: Person) -> bool:
+        # Names may differ in their script or spelling, but not if the name is that of another known person.
+        return has_name(person) and name_words(person) in names and not is_same_name(person, other)
+
+    pairs = ((at, other, people[at], known[other]) for at, other in match(people, known).items())
+    return {at: other for at, other, *both in pairs if not contradicts(*both) and not is_another(*both)}
 
 
 def contradicts(person: Person, other: Person) -> bool:

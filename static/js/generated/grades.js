@@ -60,7 +60,8 @@
  * With `keep_higher`, no grade on the platform is lowered, which requires the `gradebook`.
  *
  * With `missing` as "all", work that is not due yet is 0 too. `lessons` limits lectures, by assignment ID, to one of
- * their lessons. With `feedback`, Moodle's file has the points of each part beside every grade.
+ * their lessons. With `feedback`, Moodle's file has the points of each part beside every grade. A file that
+ * `is_preview` may never be saved, so it doesn't allow the course's deletion by itself.
  * @typedef {object} Export
  * @property {"csv"|"canvas-csv"|"moodle-csv"} form
  * @property {string[]|null} [assignments]
@@ -71,6 +72,7 @@
  * @property {boolean} [keep_higher]
  * @property {{[key: string]: string}} [lessons]
  * @property {boolean} [feedback]
+ * @property {boolean} [is_preview]
  */
 
 /**
@@ -297,6 +299,15 @@
  * @property {string} name
  * @property {string} content
  * @property {string[]} notes
+ */
+
+/**
+ * A course's grades. An owner's file with all of them `allows_deletion` once the course has expired.
+ * @typedef {object} ExportedGradebook
+ * @property {string} name
+ * @property {string} content
+ * @property {string[]} notes
+ * @property {boolean} allows_deletion
  */
 
 export {};

@@ -98,7 +98,9 @@ def test_graded_work_is_deleted_on_the_date_shown_and_not_before(serve, monkeypa
 @pytest.mark.slow
 @pytest.mark.one_server(reason="reads the server's courses")
 @pytest.mark.parametrize("last_step", ["export", "allow-deletion"])
-def test_an_expired_course_waits_until_an_owner_has_exported_its_grades_or_agreed(serve, monkeypatch, last_step):
+def test_an_expired_course_waits_until_an_owner_has_exported_its_grades_or_agreed(
+    serve, monkeypatch, caplog, last_step
+):
     served = serve()
     term, courses = Term.create(served), served.context.courses
     first, second = term.assign("project", "First"), term.assign("project", "Second")
@@ -126,8 +128,11 @@ def test_an_expired_course_waits_until_an_owner_has_exported_its_grades_or_agree
 
     later = term.owner.ask("GET", term.path)["expires_at"] + 900 * DAY_S
     tidy_at(served, monkeypatch, later)
+    assert "an expired course is kept" in caplog.text
     export(assistant)
     export(term.owner, assignments=[first["id"]])
+    export(term.owner, is_preview=True)
+    export(term.owner, form="canvas-csv", gradebook="Student,ID,First (1)\nPoints Possible,,10\nAda Lovelace,1,9\n")
     assert waits()
     term.owner.ask("POST", f"{term.path}/{last_step}", {"form": "csv"} if last_step == "export" else {})
     expires_at = term.owner.ask("GET", term.path)["expires_at"]

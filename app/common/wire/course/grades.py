@@ -85,7 +85,8 @@ class Export(CourseRequest):
     With `keep_higher`, no grade on the platform is lowered, which requires the `gradebook`.
 
     With `missing` as "all", work that is not due yet is 0 too. `lessons` limits lectures, by assignment ID, to one of
-    their lessons. With `feedback`, Moodle's file has the points of each part beside every grade.
+    their lessons. With `feedback`, Moodle's file has the points of each part beside every grade. A file that
+    `is_preview` may never be saved, so it doesn't allow the course's deletion by itself.
     """
 
     form: Literal["csv", "canvas-csv", "moodle-csv"]
@@ -97,6 +98,7 @@ class Export(CourseRequest):
     keep_higher: bool = True
     lessons: dict[str, Line] = Field(default_factory=dict)
     feedback: bool = False
+    is_preview: bool = False
 
 
 class Answered(TypedDict):
@@ -287,3 +289,9 @@ class ExportedFile(TypedDict):
     name: str
     content: str
     notes: list[str]
+
+
+class ExportedGradebook(ExportedFile):
+    """A course's grades. An owner's file with all of them `allows_deletion` once the course has expired."""
+
+    allows_deletion: bool

@@ -48,11 +48,16 @@ class ExportTexts(Texts):
         "the gradebook has no column with the points for “{title}”. Create that grade item in Moodle and export the "
         "gradebook again, or enter the name of one of these columns: {columns}"
     )
+    no_real_grades = Text("the gradebook has no points. Export it from Moodle again, with the display type “Real”")
     not_an_assignment = Text("the column “{title}” isn't an assignment in Canvas. Enter a different column name")
     same_column = Text("two assignments would go into the column “{title}”. Enter a different column name for one")
-    no_maximum = Text("the gradebook doesn't give a maximum for {titles}. Enter the maximum points in {platform}")
+    no_maximum = Text("the gradebook doesn't give a maximum for {titles}. Enter the maximum that it has in {platform}")
     unreadable_grade = Text(
         "“{value}” in the column “{title}” on line {line} of the gradebook isn't clearly a number of points. "
+        "Export the gradebook again with grades shown as points, and don't save it in a spreadsheet"
+    )
+    unreadable_time = Text(
+        "“{value}” in the column “{title}” on line {line} of the gradebook isn't a time. "
         "Export the gradebook again, and don't save it in a spreadsheet"
     )
     different_rows = Text("the gradebook has {name} on the lines {lines}, with different values for “{title}”")

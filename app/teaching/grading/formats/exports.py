@@ -146,6 +146,8 @@ def _find_rows(
         if missing:
             says = Grades.not_in_gradebook if len(missing) == 1 else Grades.several_not_in_gradebook
             notes.append(says("; ".join(map(shown, missing))))
+            if len(missing) == len({student for each in places for student in each.column.students}):
+                raise ExportError(notes[-1], "identifiers")
         scored = {row.student: row.person for row in rows}
         known = identifiable(scored)
         rows = [row for row in rows if row.student in known]

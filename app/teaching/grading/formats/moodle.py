@@ -16,7 +16,7 @@ from app.teaching.grading.formats.platform_gradebook import (
     PlatformGradebook,
     read_gradebook,
 )
-from app.teaching.grading.formats.tables import csv_text
+from app.teaching.grading.formats.tables import FORMULA, csv_text
 from app.teaching.roster_files.people import Person, plain
 
 NAME: Final = "Moodle"
@@ -52,8 +52,10 @@ def place(gradebook: PlatformGradebook, column: Column) -> ImportColumn:
         if plain(each[3]) not in _NOT_POINTS and plain(each[1]) != "course total"
     }
     at = gradebook.find_column(column.title, {at: each.group(0, 1, 2) for at, each in titles.items()})
+    if not titles:
+        raise ExportError(ExportTexts.no_real_grades(), "gradebook")
     if at is None:
-        columns = quoted(each[0] for each in titles.values()) or "–"
+        columns = quoted(each[0] for each in titles.values())
         raise ExportError(ExportTexts.no_grade_item(title=column.title, columns=columns), "column")
     return ImportColumn(replace(column, title=titles[at][0]), at)
 
@@ -96,6 +98,9 @@ def _download_times(gradebook: PlatformGradebook, rows: Sequence[ImportRow]) -> 
     header = gradebook.table.header
     at = next((at for at, title in enumerate(header) if plain(title) == _DOWNLOADED), len(header) - 1)
     times = [int(gradebook.number(gradebook.text(row.line, at)) or 0) for row in rows]
+    for row, time in zip(rows, times, strict=True):
+        if plain(header[at]) == _DOWNLOADED and time < _EARLIEST_DOWNLOAD and (value := gradebook.text(row.line, at)):
+            raise ExportError(ExportTexts.unreadable_time(value=value, title=header[at], line=row.line))
     return (
         [(header[at], times)] if min(times, default=0) > _EARLIEST_DOWNLOAD and not gradebook.table.columns[at] else []
     )
@@ -114,5 +119,6 @@ def _feedback_column(gradebook: PlatformGradebook, place: ImportColumn) -> int |
 def _with_earlier(feedback: str, earlier: str) -> str:
     """Return new feedback followed by Moodle's, which a teacher may have written."""
     if earlier.startswith(feedback):
-        return earlier
+        # A space keeps a spreadsheet from reading the text as a formula, without the apostrophe that Moodle would show.
+        return f" {earlier}" if earlier.startswith(FORMULA) else earlier
     return f"{feedback} Earlier feedback: {earlier}" if earlier else feedback

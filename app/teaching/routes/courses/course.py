@@ -12,7 +12,7 @@ from starlette.responses import JSONResponse
 from app.common.errors import RequestError
 from app.common.http.forwarded import signed_on_user
 from app.common.wire.course.base import CourseRequest
-from app.common.wire.course.grades import Export, ExportedFile
+from app.common.wire.course.grades import Export, ExportedGradebook
 from app.common.wire.course.overview import CourseChange, CourseList, ListedCourse, NewCourse
 from app.common.wire.course.people import Invitation, NewStaff, StaffChange
 from app.teaching.context import Context
@@ -20,7 +20,7 @@ from app.teaching.courses import staff
 from app.teaching.courses.course import Course, Staff
 from app.teaching.courses.creation import create_course
 from app.teaching.courses.documents import staff_document
-from app.teaching.courses.export import export_gradebook, has_all_scores
+from app.teaching.courses.export import export_gradebook, is_complete
 from app.teaching.courses.time_zones import check_time_zone, set_time_zone
 from app.teaching.courses.versions import check_current
 from app.teaching.grading.formats.export_texts import ExportError
@@ -132,13 +132,15 @@ def course_router(context: Context) -> APIRouter:
             exported = await export_gradebook(courses, course, body)
         except ExportError as error:
             raise error.as_request_error("bad_grades", "form") from None
-        if member.role == "owner" and has_all_scores(courses, course, body):
+        allows_deletion = member.role == "owner" and is_complete(courses, course, body, exported)
+        if allows_deletion and not body.is_preview:
             # A full disk must not prevent the export.
             with suppress(RequestError):
                 await courses.allow_deletion(course)
         name = f"orbital-raft-course-with-names-{FILE_SUFFIXES[body.form]}.csv"
         notes = list(map(context.words(request), exported.notes))
-        return respond(ExportedFile(name=name, content=b64encode(exported.text.encode()).decode(), notes=notes))
+        content = b64encode(exported.text.encode()).decode()
+        return respond(ExportedGradebook(name=name, content=content, notes=notes, allows_deletion=allows_deletion))
 
     @router.post("/allow-deletion")
     async def allow_deletion(request: Request, identity: str) -> JSONResponse:

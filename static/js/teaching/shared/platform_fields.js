@@ -36,7 +36,7 @@ export function platformFields(state) {
     Object.keys(PLATFORMS).map((form) => form === state.form && gradebookField(state)),
     state.gradebook && field(t("A higher grade in {platform}", { platform }), state, "higher", {
       choices: { keep: t("is kept"), replace: t("is replaced by the lower score") },
-      hint: t("They are listed here before the download."),
+      hint: t("You'll see the affected students before the download."),
     }),
     platform && !state.gradebook &&
     checkbox(

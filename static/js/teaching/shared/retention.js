@@ -39,11 +39,12 @@ export const deletionLabel = (expires_at) =>
  */
 export function courseDeletion({ expires_at, waits_for_owner }) {
   const date = shownDay(expires_at);
-  return waits_for_owner
-    ? t("This course is kept until {date}, and then until an owner exports its gradebook or agrees to delete it.", {
+  if (!waits_for_owner) return t("This course and its grades will be deleted on {date}.", { date });
+  return hasPassed(expires_at)
+    ? t("This course has expired. It's deleted a week after an owner exports its gradebook or agrees to delete it.")
+    : t("This course is kept until {date}, and then until an owner exports its gradebook or agrees to delete it.", {
       date,
-    })
-    : t("This course and its grades will be deleted on {date}.", { date });
+    });
 }
 
 /**

@@ -156,7 +156,9 @@ function actions({ course, isOwner }, { id, kind, title, state }) {
   const path = `/assignments/${id}`;
   const deletion = {
     title: t("Delete “{title}”?", { title }),
-    text: t("All work and grades for this assignment will be permanently deleted."),
+    text: t(
+      "All work and grades for this assignment will be permanently deleted. Corrections and changed scores stay in the record of changes.",
+    ),
     submit: t("Delete the assignment"),
   };
   const leave = course.is_implicit ? () => location.replace(at("/classroom")) : showList;

@@ -1,7 +1,7 @@
 // The dialog that exports the gradebook for a spreadsheet, Canvas or Moodle.
 
 /** @import { AssignmentSummary } from "../../../generated/assignments.js" */
-/** @import { ExportedFile } from "../../../generated/grades.js" */
+/** @import { ExportedGradebook } from "../../../generated/grades.js" */
 /** @import { PlatformState } from "../../shared/platform_fields.js" */
 
 import { ApiError, saveFile } from "../../../api/client.js";
@@ -81,7 +81,7 @@ function exportFields(state) {
 
 /**
  * @param {State} state
- * @returns {Promise<ExportedFile>}
+ * @returns {Promise<ExportedGradebook>}
  */
 async function fetchFile(state) {
   const { form, missing, columns } = state;
@@ -89,6 +89,7 @@ async function fetchFile(state) {
     form,
     missing,
     feedback: true,
+    is_preview: true,
     lessons: Object.fromEntries(columns.map(({ id, lesson }) => [id, lesson])),
     assignments: columns.filter(({ isChosen }) => isChosen).map(({ id }) => id),
     columns: Object.fromEntries(columns.map(({ id, name }) => [id, name])),
@@ -121,6 +122,8 @@ export function openExport(assignments) {
       });
       if (file.notes.every((note) => notes.includes(note))) {
         saveFile(file);
+        // The download has succeeded even if the server can't store that.
+        if (file.allows_deletion) await api("POST", "/allow-deletion", {}).catch(() => {});
         return say(t("{name} is saved. It contains names.", { name: file.name }));
       }
       notes = file.notes;

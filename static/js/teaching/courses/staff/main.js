@@ -83,7 +83,9 @@ function courseHeader(course, current) {
       t("One link works for the whole term: lectures, homework and scores."),
       `${coursePath}/me`,
     );
-  const advice = t("Export the gradebook now. An owner can postpone the deletion by moving the last day in Settings.");
+  const advice = t(
+    "Keep an export of the gradebook. An owner can postpone the deletion by moving the last day in Settings.",
+  );
   return html`
     <header class="course-head">
       <div><h1>${title}</h1><p class="muted">${factLine(facts)}</p></div>

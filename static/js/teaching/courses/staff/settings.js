@@ -117,7 +117,7 @@ export async function settingsView(context) {
   const retention = section(
     "retention",
     courseDeletion(course),
-    t("This date is based on the course's last day. Export the gradebook before then."),
+    t("To keep the course for longer, move its last day."),
     isOwner && html`
       <div class="course-actions">
         ${course.waits_for_owner && button(t("Agree to the deletion"), allowDeletion)}

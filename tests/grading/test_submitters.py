@@ -6,6 +6,7 @@ import pytest
 
 from app.cli import main
 from app.teaching.grading.choices import Choices
+from app.teaching.grading.formats.exports import Destination, export, people_in
 from app.teaching.grading.naming import Person, read_roster
 from tests.grading.classes import ARRANGEMENTS, RandomClass, saved_page, submissions_in, trace, zipped
 from tests.grading.sessions import FIRST, wrong
@@ -219,6 +220,16 @@ def test_an_id_counts_only_if_the_name_beside_it_agrees(tmp_path):
     }
     gradebook = []
     assert ids({"ada_4711_902_x.jsonl": trace("1")}) == {"ada": ""}
+
+
+@pytest.mark.parametrize("roster", ["", "name,id\nAda Lovelace,S1\nWei Wang,S2\n"])
+def test_an_id_that_does_not_count_is_not_used_by_the_export(tmp_path, roster):
+    gradebook = 'Student,ID,SIS User ID,Lab (1)\nPoints Possible,,,15\n"Lovelace, Ada",7,S1,\n"Wang, Wei",8,S2,\n'
+    folders = {"S1/a.html": page("Ben Stone", "1"), "S2/a.html": page("Wei Wang", "2")}
+    grades = grades_of(tmp_path, folders, roster and read_roster(roster), people_in("canvas-csv", gradebook))
+    exported = export("canvas-csv", grades.book, grades.naming, Destination(gradebook, "Lab"))
+    assert exported.text.splitlines()[2:] == ['"Wang, Wei",8,S2,,,1.6']
+    assert "S1 is not in the gradebook" in exported.notes[0]
 
 
 def test_a_name_may_agree_with_the_gradebook_and_not_with_the_roster(tmp_path):

@@ -73,7 +73,7 @@ def suggest_layout(files: Sequence[Source], metadata: Sequence[Source]) -> tuple
 
 
 def find_entries(layout: Layout, files: Sequence[Source], metadata: Sequence[Source]) -> dict[Source, LayoutEntry]:
-    """Return the entry of each file that a layout assigns to somebody. The other files are loose."""
+    """Return the entry of each file that a layout assigns to a student. The other files are loose."""
     match layout:
         case "canvas":
             return _by_name(files, _canvas)

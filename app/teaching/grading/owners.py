@@ -6,6 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from itertools import product
 from typing import Final
 
 from app.learning.judging.results import Result
@@ -68,17 +69,11 @@ def owners_of(
             files.setdefault(source.submitted, []).append(result)
     owned = Owned(sort_files(files, inventory.metadata, choices, is_export=is_export), presented=presented)
     bundle_of = {source: bundle for bundle in owned.sorting.bundles for source in bundle.sources}
-    found = [
-        (
-            source,
-            submitter,
-            submitter if bundle_of[source].number in choices.joins else _owner(submitter, each, roster),
-            each,
-        )
-        for source, traces in files.items()
-        for each in traces
-        for submitter in bundle_of[source].submitters
-    ]
+    found: list[tuple[Source, Submitter, Submitter, Result]] = []
+    for source, traces in files.items():
+        is_joined = bundle_of[source].number in choices.joins
+        for result, submitter in product(traces, bundle_of[source].submitters):
+            found.append((source, submitter, submitter if is_joined else _owner(submitter, result, roster), result))
     students = _students([one for _, *both, _ in found for one in both], roster, gradebook)
     submitted: list[tuple[str, Result]] = []
     for source, submitter, owner, result in found:
@@ -167,6 +162,9 @@ def _students(
             if at in found and _name_agrees(owner, entries[positions[found[at]]], all_names):
                 entry = positions[found[at]]
                 students[owner.key] = names[entry], known[entry]
+            elif at in found and not owner.person.canvas_id:
+                # Without the ID, so that an export can't find the listed student by it.
+                students.setdefault(owner.key, (owner.key, Person(owner.person.name)))
             else:
                 details = _unlisted(owner.person, is_ambiguous=namesakes[owner.person.name] > 1, has_list=bool(known))
                 students.setdefault(owner.key, (owner.key, details))

@@ -111,7 +111,6 @@ class UploadGrades(TypedDict):
     The `layout` is only a suggestion if it's among the `open_choices`, and then there are no `students`. `has_unsigned`
     says that some work can't be verified. An upload that `is_export` of a lecture or homework says itself what counts.
     If a scenario that counts `has_problems`, those give `problem_percent` of the points, and `problems` at most.
-    `has_attempts` says that some file has answers to them.
     """
 
     layout: Literal["canvas", "moodle", "gradescope", "folders", "files"] | None
@@ -121,7 +120,6 @@ class UploadGrades(TypedDict):
     possible: float
     problems: float
     problem_percent: float
-    has_attempts: bool
     has_problems: bool
     questions: list[MissedQuestion]
     unused: list[UnusedFile]

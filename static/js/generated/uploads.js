@@ -105,7 +105,6 @@
  * The `layout` is only a suggestion if it's among the `open_choices`, and then there are no `students`. `has_unsigned`
  * says that some work can't be verified. An upload that `is_export` of a lecture or homework says itself what counts.
  * If a scenario that counts `has_problems`, those give `problem_percent` of the points, and `problems` at most.
- * `has_attempts` says that some file has answers to them.
  * @typedef {object} UploadGrades
  * @property {"canvas"|"moodle"|"gradescope"|"folders"|"files"|null} layout
  * @property {OpenChoice[]} open_choices
@@ -114,7 +113,6 @@
  * @property {number} possible
  * @property {number} problems
  * @property {number} problem_percent
- * @property {boolean} has_attempts
  * @property {boolean} has_problems
  * @property {MissedQuestion[]} questions
  * @property {UnusedFile[]} unused

@@ -54,7 +54,6 @@ def overview_of(submissions: Submissions, grades: ClassGrades, choices: Choices)
         "possible": number(sum(each.possible_score for each in assignments)),
         "problems": number(sum(each.problem_points * each.scale for each in assignments)),
         "problem_percent": choices.problem_percent,
-        "has_attempts": any(submissions.attempts.values()),
         "has_problems": not is_export and bool(exercises_by_scenario(grades.assignments)),
         "questions": _missed_questions(book.sheets, {student: at for at, student in enumerate(students)}),
         "unused": _unused_files(submissions, grades),

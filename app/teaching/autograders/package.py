@@ -35,6 +35,10 @@ TIMESTAMP: Final = (2025, 1, 1, 0, 0, 0)
 EXECUTABLE: Final = 0o755
 READABLE: Final = 0o644
 
+NO_PROBLEMS: Final = """
+It grades no generated problems, even if the homework on the server has some.
+Goals and questions are the same for all students, and the answers of built-in lessons are public.
+"""
 SETUP: Final = """#!/usr/bin/env bash
 # Nothing is installed: the autograder needs a Python of 3.10 or newer and its standard library.
 set -euo pipefail
@@ -119,7 +123,8 @@ def grade_package(
 def _describe_points(assignment: GradedLesson) -> str:
     total = assignment.possible_score
     parts = [f"  {part}: {each:.4g} ({each / total:.0%})\n" for part, each in assignment.parts.items() if each]
-    return f"{assignment.title}\n\nThis autograder gives up to {total:g} points:\n{''.join(parts)}"
+    warning = "" if assignment.problem_points else NO_PROBLEMS
+    return f"{assignment.title}\n\nThis autograder gives up to {total:g} points:\n{''.join(parts)}{warning}"
 
 
 def program_package(assignment: GradedLesson, course: str, packages: str | None, language: str = "") -> bytes:

@@ -98,7 +98,7 @@ def _grade(chosen: argparse.Namespace) -> int:
     def grade(found: Submissions) -> ClassGrades:
         grades = found.grades(choices, key, roster, gradebook, with_names=chosen.names)
         if needed := [each for each in grades.open_choices if each.prevents(chosen.form)]:
-            raise ChoiceNeededError(needed, found.handed_in, grades.owned.sorting.layout)
+            raise ChoiceNeededError(needed, found.handed_in)
         return grades
 
     if not chosen.tests:
@@ -109,7 +109,7 @@ def _grade(chosen: argparse.Namespace) -> int:
     write_grades(chosen, grades, submissions.sources)
     for warning in _warnings(chosen, grades):
         print_error(warning)
-    ask_for(grades.open_choices, submissions.handed_in, grades.owned.sorting.layout)
+    ask_for(grades.open_choices, submissions.handed_in)
     unreadable = [result for result in submissions.results if result.status == "unreadable"]
     for result in unreadable:
         print_error(f"{result.file} cannot be read: {result.reason}")

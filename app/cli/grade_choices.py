@@ -58,12 +58,12 @@ def choices_of(chosen: argparse.Namespace, assignments: Mapping[str, GradedLesso
     return choices
 
 
-def ask_for(open_choices: Sequence[OpenChoice], handed_in: Sequence[str], layout: str) -> None:
+def ask_for(open_choices: Sequence[OpenChoice], handed_in: Sequence[str]) -> None:
     """Print the reasons for some choices, each followed by its option. `handed_in` has LESSON/SCENARIO."""
     ids = ",".join(name.partition("/")[2] for name in handed_in)
     advice = {
         "layout": [
-            f"Say how the files are arranged. Their names suggest --from {layout}.",
+            "Say how the files are arranged:",
             *(f"  --from {name:<12}{says}" for name, says in LAYOUTS.items()),
             "To join or separate particular files, give each of those students a folder, or use the page Grade traces.",
         ],

@@ -45,7 +45,6 @@ export function layoutQuestion(grades, choices, onChoice) {
     <section class="open-choice layout-question card">
       <h2>${t("How are these files arranged?")}</h2>
       ${reasons.map((says) => html`<p>${says}</p>`)}
-      ${grades.layout && html`<p>${t("The names suggest: {layout}.", { layout: layouts()[grades.layout][0] })}</p>`}
       <ul>${options}</ul>
       ${muted(t("You can change this afterward, and join or separate the files that are unclear."))}
     </section>

@@ -76,17 +76,35 @@ def test_a_change_on_the_course_page_lasts_until_the_link_changes_that_setting(t
         ("2077-01-15T12:00+01:00", "2077-01-15T11:00:00Z"),
         ("2077-01-15 12:00", "2077-01-15T12:00:00Z"),
         ("4000000000", "2096-10-02T07:06:40Z"),
-        ("15.1.2077", None),
-        ("20770115", None),
-        ("9" * 30, None),
+        ("$Canvas.assignment.dueAt", None),
     ],
 )
 @pytest.mark.slow
-def test_a_due_date_is_parsed_or_reported(typed, expected, teacher, school):
+def test_a_due_date_is_parsed(typed, expected, teacher, school):
     school.link("dated", "Dated", {**ELECTION, "due": typed}, maximum=100)
     teacher.launch("okafor", "dated")
     due = teacher.assignment.due
-    assert (due and iso(due), status(teacher)["warnings"]) == (expected, [] if expected else ["invalid_due"])
+    assert (due and iso(due), status(teacher)["warnings"]) == (expected, [])
+
+
+@pytest.mark.slow
+def test_an_unreadable_date_or_penalty_is_refused_by_name(browser, teacher, school):
+    mistakes = [("due", each) for each in ("15.1.2077", "20770115", "9" * 30)]
+    mistakes += [("late_per_day", each) for each in ("ten", "2,5", "-5", "1e1")]
+    settings = {**ELECTION, "due": str(NEXT_WEEK), "late_per_day": " 12.5 %"}
+
+    def assert_refused(who, user):
+        for name, value in mistakes:
+            school.link("dated", "Dated", settings | {name: value}, maximum=100)
+            page = who.launch(user, "dated")
+            assert (code_of(page), f"parameter {name} " in page.text) == ((422, "unreadable_parameter"), True)
+
+    assert_refused(browser, "ada")
+    school.link("dated", "Dated", settings, maximum=100)
+    browser.launch("ada", "dated")
+    assert_refused(teacher, "okafor")
+    assert browser.launch("ada", "dated").status_code == 303
+    assert (browser.assignment.due, browser.assignment.late_per_day) == (NEXT_WEEK, 12.5)
 
 
 def test_a_copied_link_drops_last_terms_date(browser, teacher, school):

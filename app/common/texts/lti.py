@@ -17,6 +17,8 @@ class Launches(Texts):
     launched_before = Text("This launch was already used.")
     other_browser = Text("This launch began in another browser, or your browser blocks cookies.")
     platform_refused = Text("Your platform didn't log you in: {reason}.")
+    unreadable_parameter = Text("The link's parameter {name} can't be read. Its value is “{value}”.")
+    correct_parameter = Text("The course's instructor must edit the link, and write a value such as {example}.")
     not_a_token = Text("The platform's message can't be read.")
     bad_signature = Text("{name} didn't sign this launch.")
     unknown_key = Text("{name} doesn't have the key that signed this launch.")

@@ -9,9 +9,11 @@ from datetime import UTC, date, datetime, time
 from typing import Any, Final
 from urllib.parse import parse_qsl, urlsplit
 
+from app.common.texts import Launches
 from app.common.wire.course.assignments import KindName
 from app.common.wire.course.base import LATEST
 from app.learning.lessons import Catalogue
+from app.teaching.lti.errors import LaunchError
 from app.teaching.lti.launch import Launch
 from app.teaching.lti.records import Selection
 from raft_core.practice import TYPES
@@ -20,6 +22,7 @@ KINDS: Final[Mapping[str, KindName]] = {"": "homework", "class": "lecture", "pra
 """The kinds of assignment, by the value of the parameter `opens`."""
 EXERCISE: Final = re.compile(r"([a-z0-9_-]+):([1-9])(?::([1-9][0-9]?))?")
 """A problem type, its level, and for a quiz the number of problems."""
+PERCENT: Final = re.compile(r"([0-9]+\.?[0-9]*|\.[0-9]+) ?%?")
 EARLIEST: Final = 1_000_000_000
 """The year 2001. A smaller number, such as 20270115, is not meant as a timestamp."""
 
@@ -36,7 +39,6 @@ class Content:
     due: int | None = None
     late_per_day: float = 0
     course_key: str = ""
-    has_invalid_due: bool = False
 
     @property
     def selection(self) -> Selection:
@@ -68,13 +70,16 @@ class Content:
 
 
 def content_of(launch: Launch, catalogue: Catalogue) -> Content | None:
-    """Return the content of a launched link, from its custom parameters and the query of its URL."""
+    """Return the content of a launched link, from its custom parameters and its URL. Raises LaunchError."""
     query = dict(parse_qsl(urlsplit(launch.target).query))
     return parse_content({**query, **launch.custom}, catalogue)
 
 
 def parse_content(parameters: Mapping[str, str], catalogue: Catalogue) -> Content | None:
-    """Parse a link's parameters. Return None if they name no lesson, scenario or problem type that exists."""
+    """Parse a link's parameters. Return None if they name no lesson, scenario or problem type that exists.
+
+    Raises LaunchError for a due date or a penalty that can't be read.
+    """
     kind = KINDS.get(parameters.get("opens", ""), "homework")
     if kind in ("practice", "quiz"):
         options = _parse_exercises(kind, parameters.get("exercises", ""))
@@ -82,12 +87,24 @@ def parse_content(parameters: Mapping[str, str], catalogue: Catalogue) -> Conten
         options = _parse_lesson(kind, parameters, catalogue)
     if options is None:
         return None
-    typed_due, late = parameters.get("due", "").strip(), parameters.get("late_per_day", "")
-    due = parse_time(typed_due)
-    late_per_day = min(float(late), 100.0) if late.isascii() and late.replace(".", "", 1).isdigit() else 0.0
+    typed_due, typed_late = (_value_of(parameters, name) for name in ("due", "late_per_day"))
+    due, late = parse_time(typed_due), PERCENT.fullmatch(typed_late or "0")
+    if typed_due and due is None:
+        raise _unreadable("due", typed_due, "2027-01-15T23:59+01:00")
+    if late is None:
+        raise _unreadable("late_per_day", typed_late, "12.5")
+    return Content(kind, options, due, min(float(late[1]), 100.0), parameters.get("course_key", ""))
+
+
+def _value_of(parameters: Mapping[str, str], name: str) -> str:
+    value = parameters.get(name, "").strip()
     # A platform sends the name of a variable for which it has no value.
-    is_invalid = due is None and typed_due[:1] not in ("", "$")
-    return Content(kind, options, due, late_per_day, parameters.get("course_key", ""), is_invalid)
+    return "" if value.startswith("$") else value
+
+
+def _unreadable(name: str, value: str, example: str) -> LaunchError:
+    says = Launches.unreadable_parameter(name=name, value=value[:80])
+    return LaunchError("unreadable_parameter", says, 422, advice=Launches.correct_parameter(example))
 
 
 def parse_time(value: str) -> int | None:

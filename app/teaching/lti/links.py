@@ -144,15 +144,11 @@ class LinkedAssignments:
                 # A setting that the assignment cannot have, such as no date for a quiz, must not lock students out.
                 if error.status >= HTTPStatus.INTERNAL_SERVER_ERROR:
                     raise
-        is_newly_invalid = content.has_invalid_due and "due" in changes
-        warnings = [*link.warnings, "invalid_due"] if is_newly_invalid else link.warnings
-        await self._connection.update_link(link.id, settings=settings, warnings=warnings)
+        await self._connection.update_link(link.id, settings=settings)
 
     def _check_due(self, link: PlatformLink, content: Content, due: int | None) -> tuple[int | None, list[LinkWarning]]:
         """Return the due date for a new assignment, and a warning for the staff if it needs their attention."""
-        if due is None:
-            return None, ["invalid_due"] if content.has_invalid_due else []
-        if due > self._courses.now():
+        if due is None or due > self._courses.now():
             return due, []
         # Copying a course does not shift a date in a custom parameter. A quiz cannot do without one.
         is_copy = content.course_key not in ("", self._connection.resource_link().course_id)

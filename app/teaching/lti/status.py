@@ -60,7 +60,7 @@ def _applies(warning: LinkWarning, link: PlatformLink, assignment: Assignment, n
     match warning:
         case "past_due":
             return assignment.due is not None and assignment.due <= now
-        case "copied" | "invalid_due":
+        case "copied" | "invalid_due":  # Links stored by 0.11.0 and earlier can have the second.
             return assignment.due is None
         case "no_column":
             return not link.column_url and bool(link.columns_url)

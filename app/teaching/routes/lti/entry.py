@@ -78,9 +78,9 @@ class LaunchResolver:
 
     async def resolve(self, request: Request, launch: Launch) -> LaunchTarget | EmptyLink:
         """Return where a launch leads. Raises RequestError."""
-        content = content_of(launch, self._context.catalogue)
         async with self._connections.lock(launch.resource_link):
             await self._upgrade.run_for(launch.resource_link)
+            content = self._read_content(launch)
             if not self._has_assignment(launch):
                 self._check_may_create(launch, content)
             course, connection = await self._connections.connect(launch)
@@ -100,6 +100,15 @@ class LaunchResolver:
         else:
             path = await self._staff_path(request, course, assignment, person)
         return LaunchTarget.to(path, self._context, course, person)
+
+    def _read_content(self, launch: Launch) -> Content | None:
+        """Return the link's content. After a mistake in a link that is in use, students keep their assignment."""
+        try:
+            return content_of(launch, self._context.catalogue)
+        except LaunchError:
+            if launch.is_staff or not self._has_assignment(launch):
+                raise
+            return None
 
     def _has_assignment(self, launch: Launch) -> bool:
         connection = self._connections.of_context(launch.resource_link)

@@ -107,10 +107,10 @@ def _template():
     return standalone_page("offline/saved_work.html", ENGLISH, "", **values)
 
 
-def saved_page(name, traces, browser="", attempts=(), key=None):
+def saved_page(name, traces, browser="", attempts=(), key=None, homework=()):
     """Return a file like those of Save my work. Those of version 0.10.0 have no `browser`, and may have no name."""
     page = _template().replace("@name@", name.replace("'", "&#39;")).replace("@browser@", browser)
-    return page.replace("@recording@", pack_work(name, browser, traces, attempts, key))
+    return page.replace("@recording@", pack_work(name, browser, traces, attempts, key, homework))
 
 
 def signed_page(name, traces, attempts=(), browser=""):

@@ -8,6 +8,7 @@ from dataclasses import replace
 import pytest
 
 from app.lab.offline.page import SavedFile, packed_files
+from app.learning.practice.saved_attempts import SavedExercise
 from app.teaching.grading.attempts import judge_files
 from app.teaching.grading.choices import Choices
 from app.teaching.grading.judge import Grader
@@ -141,6 +142,48 @@ def test_no_edit_of_a_saved_file_stays_verified(tmp_path):
     assert [each["name"] for each in document["students"] if is_verified(each)] == ["untouched"]
     assert {name: points for name, points in problem_points(document).items() if points} == {"untouched": 60}
     assert [each["choice"] for each in document["open_choices"]] == ["unsigned"]
+
+
+def from_homework(name, exercises, key=KEY, attempts=()):
+    """Return saved work with some exercises of the first scenario, each given as its answers."""
+    homework = [
+        SavedExercise(LESSON, replace(EXERCISES[ELECTION], id=f"exercise-{at}"), tuple(each))
+        for at, each in enumerate(exercises)
+    ]
+    return saved_page(name, [signed(trace(name)).decode()], "", attempts, key, homework)
+
+
+def test_the_exercises_of_a_homework_replace_a_scenarios_problem(tmp_path):
+    files = {
+        "one of two exercises": from_homework("A", [[right(1), right(2)], []]),
+        "one answer": from_homework("B", [[right(3)]]),
+        "both/a.html": from_homework("C", [[replace(wrong(4), correct=False)]]),
+        "both/b.html": page("C", [right(5)]),
+        "only alone/a.html": from_homework("D", [[]]),
+        "only alone/b.html": page("D", [right(6)]),
+        "added unsigned/a.html": from_homework("E", [[right(7)], []]),
+        "added unsigned/b.html": from_homework("E", [[right(7), right(8)]], None),
+        "unsigned": from_homework("F", [[right(9), right(10)]], None),
+        "unsigned and false": from_homework("G", [[replace(wrong(seed), correct=True) for seed in (11, 12)]], None),
+    }
+    assert problem_points(overview(tmp_path, files, unsigned=50)) == {
+        "one of two exercises": 30,
+        "one answer": 15,
+        "both": 0,
+        "only alone": 60,
+        "added unsigned": 7.5,
+        "unsigned": 30,
+        "unsigned and false": 0,
+    }
+
+
+@pytest.mark.slow
+def test_no_edit_of_a_homeworks_exercises_earns_points(tmp_path):
+    honest = from_homework("Ada", [[right(1)]])
+    files = files_in(honest)
+    pages = {how: repacked(honest, files | {"attempts": each}) for how, each in edits_of(files["attempts"])}
+    points = problem_points(overview(tmp_path, pages | {"untouched": repacked(honest, files)}))
+    assert (len(points) > 20, {name: each for name, each in points.items() if each}) == (True, {"untouched": 15})
 
 
 def test_saving_edited_answers_again_does_not_verify_them(tmp_path):

@@ -143,7 +143,7 @@ class Errors(Texts):
     no_such_scenario = Text("There is no such scenario.")
     unknown_browser = Text("This browser doesn't know who you are. Open the homework link.")
     no_work_of_lesson = Text("These traces don't contain any work on “{title}” that this server can replay.")
-    no_work_yet = Text("There is nothing to save yet.")
+    no_work_yet = Text("Start a scenario first. The file then includes your answers to problems too.")
     not_a_recording = Text("This isn't a trace from the lab.")
     page_cut_off = Text("This page was cut off. Save it again and send the new file.")
     recording_unreadable = Text("This trace can't be read to the end ({reason}). Save it again and send the new file.")

@@ -140,11 +140,9 @@ class Results(Task):
 
     `unidentifiable` counts the listed students who lack the ID or address that `asks` requires, and `deleted` the
     attempts that students have deleted. In a course, `same_runs` names the students who have identical runs.
-    `autograder` has the shares in the autograder for Gradescope, which has no generated problems.
     """
 
     shares: Shares | None
-    autograder: Shares | None
     students: list[Row]
     missing: list[str]
     listed: int

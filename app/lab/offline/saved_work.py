@@ -28,7 +28,7 @@ from app.learning.judging.matching import best_replay, possible_versions
 from app.learning.judging.results import Result
 from app.learning.judging.verdicts import answers_of, goals_of
 from app.learning.lessons import Lesson, Scenario
-from app.learning.practice.saved_attempts import SavedAttempt, check_attempts, write_attempts
+from app.learning.practice.saved_attempts import SavedAttempt, SavedExercise, check_attempts, write_attempts
 from raft_core.trace.read import Trace
 
 MAX_STEPS: Final = 1_000_000
@@ -53,6 +53,7 @@ def save_work(
     words: Words,
     browser: str = "",
     attempts: Sequence[SavedAttempt] = (),
+    homework: Sequence[SavedExercise] = (),
 ) -> SavedWork:
     """Replay some traces, and return their file. Raises RequestError. This is slow, so run it in a worker.
 
@@ -77,13 +78,13 @@ def save_work(
             scenarios.append(_summarize(assignment, own, titles.get(identity, own[0].scenario.title), is_ours))
     if not scenarios:
         raise RequestError("no_work", Errors.no_work_of_lesson(lesson.title), where="traces", status=422)
-    recording = pack_work(name, browser, texts, attempts, signer.key if signer.signs_traces else None)
+    recording = pack_work(name, browser, texts, attempts, signer.key if signer.signs_traces else None, homework)
     values = {
         "name": name,
         "browser": browser,
         "title": lesson.title,
         "scenarios": scenarios,
-        "attempts": len(attempts),
+        "attempts": len(attempts) + sum(len(each.attempts) for each in homework),
         "recording": recording,
     }
     page = standalone_page("offline/saved_work.html", words, recording, **values)
@@ -91,11 +92,16 @@ def save_work(
 
 
 def pack_work(
-    name: str, browser: str, traces: Sequence[str], attempts: Sequence[SavedAttempt], key: bytes | None
+    name: str,
+    browser: str,
+    traces: Sequence[str],
+    attempts: Sequence[SavedAttempt],
+    key: bytes | None,
+    homework: Sequence[SavedExercise] = (),
 ) -> str:
     """Return the recording of saved work. With a key, it has a signature of the whole file."""
     files = [SavedFile(f"run-{at}", "trace", f"run-{at}.trace.jsonl", text) for at, text in enumerate(traces, 1)]
-    document = write_attempts(attempts) if attempts else ""
+    document = write_attempts(attempts, homework) if attempts or homework else ""
     if document:
         files.append(SavedFile("problems", "attempts", "attempts.json", document))
     if key is not None:

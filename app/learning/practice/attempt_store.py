@@ -140,6 +140,15 @@ class AttemptStore:
             Attempt.from_json(each.attempt) for each in found if (each.exercise, each.number) == (exercise, number)
         )
 
+    def read_finished(self, student: str) -> dict[str, list[Attempt]]:
+        """Return all of a student's finished attempts by exercise, oldest first."""
+        records = ATTEMPT_STREAM.read_all(self._journal.read(self._attempts_prefix + student))
+        found: dict[str, list[Attempt]] = {}
+        for record in {(each.exercise, each.number): each for each in records}.values():
+            if (attempt := Attempt.from_json(record.attempt)).finished:
+                found.setdefault(record.exercise, []).append(attempt)
+        return found
+
     async def begin(self, student: str) -> None:
         """Create a student's salt, unless it exists."""
         async with self.lock(student):

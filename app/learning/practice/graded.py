@@ -13,6 +13,7 @@ from app.learning.practice.attempts import Attempt
 from app.learning.practice.documents import Document, without_runs
 from app.learning.practice.exercises import AttemptOutcome, Exercise
 from app.learning.practice.jobs import JudgedPart, PartResponse
+from app.learning.practice.saved_attempts import SavedAttempt, SavedExercise
 from app.learning.practice.seeds import secret_key
 from app.learning.practice.service import Practice, check_type_name
 from app.learning.practice.targeting import open_misconception
@@ -52,6 +53,19 @@ class ProblemSet:
     def outcomes(self, exercise: Exercise) -> Sequence[AttemptOutcome]:
         """Return the student's outcomes in an exercise, oldest first."""
         return self.store.outcomes(self.student).get(exercise.id, ())
+
+    def export(self, lesson: str) -> list[SavedExercise]:
+        """Return the exercises with the student's attempts, for the file of their saved work."""
+        finished = self.store.read_finished(self.student)
+
+        def save(exercise: Exercise, attempt: Attempt) -> SavedAttempt:
+            answers = tuple(_answers(attempt.parts))
+            return SavedAttempt(f"{lesson}/{exercise.scenario}", attempt.key, answers, attempt.correct, attempt.at_s)
+
+        return [
+            SavedExercise(lesson, each, tuple(save(each, attempt) for attempt in finished.get(each.id, ())))
+            for each in self.exercises
+        ]
 
     def progress(self) -> list[ExerciseProgress]:
         """Return what the student may know about each exercise."""

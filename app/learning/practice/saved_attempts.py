@@ -12,8 +12,9 @@ from collections.abc import Sequence
 from dataclasses import asdict, dataclass, replace
 from typing import Any, Final
 
+from app.learning.practice.exercises import MAX_TRIES, Exercise
 from app.learning.practice.jobs import PartResponse
-from raft_core.practice import ProblemKey
+from raft_core.practice import LEVELS, ProblemKey
 
 FORMAT: Final = "orbital-raft-attempts"
 VERSION: Final = 1
@@ -41,6 +42,15 @@ class SavedAttempt:
         return replace(self, signature=hmac.new(key, message, "sha256").hexdigest())
 
 
+@dataclass(frozen=True)
+class SavedExercise:
+    """An exercise of a homework, with a student's attempts. Only the signature of the whole file covers them."""
+
+    lesson: str
+    exercise: Exercise
+    attempts: tuple[SavedAttempt, ...]
+
+
 def check_attempts(attempts: Sequence[SavedAttempt], key: bytes) -> list[bool]:
     """Return for each attempt whether it has the right signature, and so do the attempts before it."""
     valid, found = {""}, []
@@ -52,20 +62,33 @@ def check_attempts(attempts: Sequence[SavedAttempt], key: bytes) -> list[bool]:
     return found
 
 
-def write_attempts(attempts: Sequence[SavedAttempt]) -> str:
-    """Return the JSON document with some attempts."""
-    return json.dumps({"format": FORMAT, "version": VERSION, "attempts": list(map(asdict, attempts))})
+def write_attempts(attempts: Sequence[SavedAttempt], homework: Sequence[SavedExercise] = ()) -> str:
+    """Return the JSON document with some attempts, and the exercises of a homework."""
+    more = {"homework": list(map(asdict, homework))} if homework else {}
+    return json.dumps({"format": FORMAT, "version": VERSION, "attempts": list(map(asdict, attempts)), **more})
 
 
-def read_attempts(content: bytes) -> list[SavedAttempt]:
-    """Return the attempts in a JSON document, or none if it is invalid."""
+def read_attempts(content: bytes) -> tuple[list[SavedAttempt], list[SavedExercise]]:
+    """Return the attempts and the homework's exercises in a JSON document, or none if it is invalid."""
     try:
         document = json.loads(content)
         if (document["format"], document["version"]) == (FORMAT, VERSION):
-            return list(map(_read_attempt, document["attempts"]))
+            homework = document.get("homework", ())
+            return list(map(_read_attempt, document["attempts"])), list(map(_read_exercise, homework))
     except (ValueError, KeyError, TypeError, RecursionError):
         pass
-    return []
+    return [], []
+
+
+def _read_exercise(fields: dict[str, Any]) -> SavedExercise:
+    lesson, exercise = fields["lesson"], Exercise(**fields["exercise"])
+    texts = lesson, exercise.id, exercise.type, exercise.topic, exercise.scenario
+    numbers = exercise.level, exercise.needed, exercise.tries, exercise.window
+    if {*map(type, texts)} != {str} or {*map(type, numbers)} != {int}:
+        raise TypeError("a field of an exercise is invalid")
+    if exercise.level not in LEVELS or not 0 < exercise.needed <= exercise.tries <= MAX_TRIES:
+        raise ValueError("a number of an exercise is out of range")
+    return SavedExercise(lesson, exercise, tuple(map(_read_attempt, fields["attempts"])))
 
 
 def _read_attempt(fields: dict[str, Any]) -> SavedAttempt:

@@ -36,7 +36,7 @@ EXECUTABLE: Final = 0o755
 READABLE: Final = 0o644
 
 NO_PROBLEMS: Final = """
-It grades no generated problems, even if the homework on the server has some.
+It grades no generated problems.
 Goals and questions are the same for all students, and the answers of built-in lessons are public.
 """
 SETUP: Final = """#!/usr/bin/env bash

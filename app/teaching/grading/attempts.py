@@ -1,6 +1,7 @@
 """Grades the attempts at generated problems that are in students' saved work.
 
-Each problem is generated again from its key, and the answer is judged as in a course. The file's verdict is ignored.
+Each problem is generated again from its key, and the answer is judged as in a course. The file's verdict is ignored,
+unless a homework has given it and the file is signed.
 Autograders include this module, so it needs only the standard library.
 """
 
@@ -38,8 +39,21 @@ class CheckedAttempt(NamedTuple):
     is_signed: bool
 
 
-Outcomes = Mapping[str, Sequence[CheckedAttempt]]
-"""The attempts in one file, oldest first, by LESSON/SCENARIO."""
+class Series(NamedTuple):
+    """The attempts that one rule grades together. `scenario` is LESSON/SCENARIO.
+
+    A student who works alone has one series for a scenario. A file from homework has the homework's exercises instead,
+    and `is_signed` says whether it proves that they were set.
+    """
+
+    scenario: str
+    exercise: Exercise
+    is_homework: bool = False
+    is_signed: bool = True
+
+
+Outcomes = Mapping[Series, Sequence[CheckedAttempt]]
+"""The attempts in one file, oldest first."""
 
 
 def exercises_by_scenario(assignments: Mapping[str, GradedLesson]) -> dict[str, Exercise]:
@@ -65,21 +79,33 @@ def judge_files(
 def judge_file(
     exercises: Mapping[str, Exercise], key: bytes | None, file: Source, *, only_signatures: bool = False
 ) -> Outcomes:
-    """Judge the attempts that can count: the first few at each scenario's own kind of problem.
+    """Judge the attempts that can count: the first few at each scenario's own kind of problem, or in a homework's.
 
     With `only_signatures`, they all count as wrong, which is much faster.
     """
     try:
-        attempts = read_attempts(attempts_in(file.read()))
+        attempts, homework = read_attempts(attempts_in(file.read()))
     except SourceError:
         return {}
-    signed = check_attempts(attempts, key) if key is not None and file.is_signed_by(key) else [False] * len(attempts)
-    outcomes: dict[str, list[CheckedAttempt]] = {}
+    is_file_signed = key is not None and file.is_signed_by(key)
+    signed = check_attempts(attempts, key) if key is not None and is_file_signed else [False] * len(attempts)
+    outcomes: dict[Series, list[CheckedAttempt]] = {}
+
+    def add(series: Series, attempt: SavedAttempt, is_signed: bool) -> None:
+        if len(own := outcomes.setdefault(series, [])) < series.exercise.tries:
+            outcome = _wrong(attempt) if only_signatures else _judge(series, attempt)
+            # A homework keeps its verdicts, even if a later version marks differently.
+            outcome = replace(outcome, correct=attempt.correct) if series.is_homework and is_signed else outcome
+            own.append(CheckedAttempt(outcome, is_signed))
+
     for attempt, is_signed in zip(attempts, signed, strict=True):
-        exercise, earlier = exercises.get(attempt.scenario), outcomes.get(attempt.scenario, [])
-        if exercise is not None and len(earlier) < exercise.tries:
-            outcome = _wrong(attempt) if only_signatures else _judge(exercise, attempt)
-            outcomes[attempt.scenario] = [*earlier, CheckedAttempt(outcome, is_signed)]
+        if attempt.scenario in exercises:
+            add(Series(attempt.scenario, exercises[attempt.scenario]), attempt, is_signed)
+    for each in homework:
+        series = Series(f"{each.lesson}/{each.exercise.scenario}", each.exercise, True, is_file_signed)
+        outcomes.setdefault(series, [])
+        for attempt in each.attempts:
+            add(series, attempt, is_file_signed)
     return outcomes
 
 
@@ -87,13 +113,13 @@ def _wrong(saved: SavedAttempt) -> AttemptOutcome:
     return AttemptOutcome(saved.key, finished=True, correct=False, at_s=saved.at_s)
 
 
-def _judge(exercise: Exercise, saved: SavedAttempt) -> AttemptOutcome:
+def _judge(series: Series, saved: SavedAttempt) -> AttemptOutcome:
     """Judge an attempt. It is wrong if it is unfinished, cannot be judged, or is about another kind of problem."""
-    key, wrong = saved.key, _wrong(saved)
+    exercise, key, wrong = series.exercise, saved.key, _wrong(saved)
     try:
         if (key.type, key.level) != (exercise.type, exercise.level):
             return wrong
-        if exercise.topic and for_challenge(key, exercise.topic) != key:
+        if exercise.topic and not series.is_homework and for_challenge(key, exercise.topic) != key:
             return wrong
         judged = judge_answers(key, saved.answers)
     except ATTEMPT_ERRORS:
@@ -110,24 +136,47 @@ def score_attempts(
     Whatever only unsigned attempts add to the points is reduced to the rubric's percentage for unsigned work.
     """
     assignment, rubric = sheet.assignment, sheet.assignment.rubric
-    names = [name for each in assignment.scenarios if (name := f"{assignment.lesson}/{each.id}") in exercises]
+    names = [f"{assignment.lesson}/{each.id}" for each in assignment.scenarios] if assignment.problem_points else []
+    shares = _choose_series(names, exercises, files)
 
-    def score(exercise: Exercise, attempts: Iterable[CheckedAttempt]) -> ProblemResult:
+    def score(series: Series, attempts: Iterable[CheckedAttempt]) -> ProblemResult:
+        exercise = series.exercise
         own = [replace(each.outcome, at_s=max(each.outcome.at_s, handed_in_s)) for each in attempts]
         # In the lab, one correct answer completes a scenario, so the rule of homework applies only after a mistake.
-        exercise = replace(exercise, needed=1, tries=1) if own and own[0].correct else exercise
+        if not series.is_homework and own and own[0].correct:
+            exercise = replace(exercise, needed=1, tries=1)
         outcomes = {exercise.id: own[: exercise.tries]}
-        return score_exercises([exercise], outcomes, assignment.problem_points / len(names), rubric)[0]
+        return score_exercises([exercise], outcomes, assignment.problem_points * shares[series], rubric)[0]
 
     results, lacks_attempts = [], not any(files) and any(each.verified for each in sheet.results)
-    for name in names:
-        attempts = _merge(file.get(name, ()) for file in files)
-        result = score(exercises[name], attempts)
+    for series in shares:
+        attempts = _merge(file.get(series, ()) for file in files)
+        result = score(series, attempts)
         if not all(each.is_signed for each in attempts[: result.answered]):
-            signed = score(exercises[name], (each for each in attempts if each.is_signed))
+            signed = score(series, (each for each in attempts if each.is_signed))
             result = add_unsigned(signed, result, rubric.unsigned or 0)
         results.append(replace(result, says=Grades.not_in_file()) if lacks_attempts else result)
     return tuple(results)
+
+
+def _choose_series(
+    names: Sequence[str], exercises: Mapping[str, Exercise], files: Sequence[Outcomes]
+) -> dict[Series, float]:
+    """Return the series that count for a student, each with its share of the points for problems.
+
+    All scenarios have the same share, but a homework's exercises divide theirs equally, as on the server. They replace
+    the scenarios' own problems, unless the student has answered only those.
+    """
+    answered = {series.is_homework for file in files for series, own in file.items() if own}
+    found = dict.fromkeys(series for file in files for series in file if series.is_homework and answered != {False})
+    assigned = [each for each in found if each.is_signed] or list(found)
+    chosen: list[Series] = []
+    for name in names:
+        usual = [Series(name, exercises[name])] if name in exercises else []
+        chosen += [each for each in assigned if each.scenario == name] or usual
+    homework = [each.scenario for each in chosen if each.is_homework]
+    scenarios = len({each.scenario for each in chosen})
+    return {each: (len(set(homework)) / len(homework) if each.is_homework else 1) / scenarios for each in chosen}
 
 
 def add_unsigned(signed: ProblemResult, claimed: ProblemResult, percent: float) -> ProblemResult:

@@ -142,9 +142,10 @@ class Submissions:
         if choices.problem_percent >= 100:
             lessons = {lesson for lesson, each in assignments.items() if each.problem_points}
             results = [_without_points(each) if each.lesson in lessons else each for each in results]
-        exercises = exercises_by_scenario({name: each for name, each in assignments.items() if each.problem_points})
+        with_problems = {lesson: each for lesson, each in assignments.items() if each.problem_points}
+        exercises, names = exercises_by_scenario(with_problems), set(scenario_names(with_problems))
         attempts = {
-            file: {name: own for name, own in found.items() if name in exercises}
+            file: {series: own for series, own in found.items() if series.scenario in names}
             for file, found in self.attempts.items()
         }
         owned = owners_of(self.inventory, _signed(results, assignments), roster, gradebook, choices)
@@ -187,8 +188,8 @@ class Submissions:
         files += [
             file
             for file, found in self.attempts.items()
-            for name, own in found.items()
-            if name.rpartition("/")[0] in lessons and not all(each.is_signed for each in own)
+            for series, own in found.items()
+            if series.scenario.rpartition("/")[0] in lessons and not all(each.is_signed for each in own)
         ]
         if files:
             yield _ask_about_unsigned(files, key)

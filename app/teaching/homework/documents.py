@@ -8,7 +8,7 @@ from app.learning.judging.assignment import GradedLesson
 from app.learning.lessons import Catalogue
 from app.learning.lessons.path import reading_of
 from app.teaching.auth.codes import format_code
-from app.teaching.homework.gradebook import assignment_of, problem_set, without_problems
+from app.teaching.homework.gradebook import assignment_of, problem_set
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import HomeworkState, HomeworkStudent
 from app.teaching.homework.tries import accepted_rules
@@ -77,7 +77,6 @@ def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at
     return {
         **homework_document(state, catalogue),
         "shares": _shares(assignment) if assignment else None,
-        "autograder": _shares(without_problems(homework)) if assignment else None,
         "students": [
             {
                 "id": student.id,

@@ -156,11 +156,6 @@ def assignment_of(
     return with_problem_share(assignment, points.get("problems", 0), len(state.exercises))
 
 
-def without_problems(homework: HomeworkSession) -> GradedLesson:
-    """Return the assignment for an autograder, in which the lesson makes up all points. Raises as `assignment_of`."""
-    return assignment_of(homework, {"problems": 0})
-
-
 def problem_set(homework: HomeworkSession, assignment: GradedLesson, student: HomeworkStudent) -> ProblemSet:
     """Return a student's graded problems. There are none while they have no weight."""
     exercises = homework.state.exercises if assignment.problem_points else ()

@@ -149,7 +149,6 @@
  *
  * `unidentifiable` counts the listed students who lack the ID or address that `asks` requires, and `deleted` the
  * attempts that students have deleted. In a course, `same_runs` names the students who have identical runs.
- * `autograder` has the shares in the autograder for Gradescope, which has no generated problems.
  * @typedef {object} Results
  * @property {string} homework
  * @property {string} code
@@ -167,7 +166,6 @@
  * @property {string|null} course
  * @property {string} time_zone
  * @property {Shares|null} shares
- * @property {Shares|null} autograder
  * @property {Row[]} students
  * @property {string[]} missing
  * @property {number} listed

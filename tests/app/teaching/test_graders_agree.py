@@ -9,6 +9,7 @@ import pytest
 from app.cli import main
 from tests.app import graded
 from tests.app.classmates import instructor, person
+from tests.app.homework import begin, enter, hand_in, scores, set_homework, work
 from tests.grading.classes import ELECTION, attempt, saved_page
 from tests.grading.gradescope import Autograder, run_together
 from tests.grading.sessions import FIRST, LESSON, changed, current_session, signed
@@ -97,3 +98,40 @@ def test_the_page_the_command_and_the_autograder_give_the_same_points(serve, tmp
         assert "The file has no answers to problems" in results["no answers"]["output"]
         assert "couldn't be verified" in results["mistake removed"]["output"]
         capsys.readouterr()
+
+
+def test_a_file_from_homework_earns_the_points_that_the_homework_gives(serve, tmp_path, capsys, monkeypatch):
+    served, keys = serve(), graded.spy_on_keys(monkeypatch)
+    teacher, scenarios = instructor(served), [FIRST, "the-election-restriction"]
+    homework = set_homework(teacher, scenarios=scenarios)
+    path, folder = f"/api/homework/{homework['homework']}", tmp_path / "files"
+    folder.mkdir()
+    # The scenarios have unequal numbers of exercises, and one right answer doesn't complete any of them.
+    for name, answers in {"Ada": [graded.right], "Ben": [graded.wrong, graded.right, graded.right], "Cy": []}.items():
+        solver = graded.Solver(begin(served, homework, name), f"{path}/problems", keys)
+        exercises = list(solver.progress())
+        assert len(exercises) == 3
+        for number, respond in enumerate(answers, 1):
+            solver.solve(exercises[len(answers) - 1], number, respond)
+        work(enter(solver.who, homework))
+        hand_in(solver.who, homework)
+        (folder / f"{name}.html").write_text(solver.who.ask("GET", f"{path}/saved-work")["page"], encoding="utf-8")
+    expected = scores(teacher, homework)
+    assert expected["Ben"] > expected["Ada"] > expected["Cy"]
+
+    def points(text):
+        return {name: each for name, (each, _) in totals(text).items()}
+
+    files = {each.name: each.read_bytes() for each in folder.iterdir()}
+    query = "&".join(f"scenario={each}" for each in scenarios)
+    assert points(export(teacher, upload(teacher, files), query, "totals-csv").decode()) == expected
+    options = ["--data-dir", str(served.data_folder()), "--scenarios", ",".join(scenarios)]
+    assert main(["grade", str(folder), "--names", "--format=totals-csv", "--workers=1", *options]) == 0
+    assert points(capsys.readouterr().out) == expected
+
+    package, autograders = teacher.client.get(f"{path}/autograder").content, {}
+    for name in expected:
+        (tmp_path / name).mkdir()
+        autograders[name] = Autograder(tmp_path / name, package)
+        (autograders[name].submission / "work.html").write_bytes(files[f"{name}.html"])
+    assert {name: each["score"] for name, each in run_together(autograders).items()} == expected

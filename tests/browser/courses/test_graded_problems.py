@@ -7,13 +7,16 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
+from app.cli import main
 from tests.app.conftest import make_settings, serve  # noqa: F401 - fixtures
 from tests.app.graded import parts_of, spy_on_keys
 from tests.browser.axe import violations
 from tests.browser.class_states import ask
 from tests.browser.course_pages import StaffPage, accept_preview
+from tests.browser.lab import Lab
 from tests.browser.puzzle import PuzzlePage
 from tests.courses.term import Term, in_days
+from tests.grading.sessions import LESSON, the_scenario
 
 
 @pytest.fixture
@@ -110,8 +113,11 @@ def test_student_solves_problems_on_a_phone_and_sees_the_score(page, new_context
     expect(page.get_by_role("row", name="Amara")).to_contain_text("25 of 100")
 
 
-def test_graded_puzzle_is_played_in_the_lab(page, served, keys):
-    begin(page, served, set_homework(page, served, "a-leader-that-does-not-know"))
+def test_graded_puzzle_is_played_in_the_lab_and_saved_in_a_file(page, served, keys, watch, tmp_path):
+    scenario = "a-leader-that-does-not-know"
+    code = set_homework(page, served, scenario)
+    overview = f"{served.http}/homework#{code}"
+    begin(page, served, code)
     page.get_by_role("link", name="Start: Puzzle").click()
     puzzle = GradedPage(page, keys)
     puzzle.open_lab()
@@ -119,6 +125,24 @@ def test_graded_puzzle_is_played_in_the_lab(page, served, keys):
     puzzle.let_messages_arrive()
     assert puzzle.check_in_lab() == "correct"
     expect(page.locator(".solving-level")).to_contain_text("Points: 80 of 80")
+
+    def ask_for_the_file():
+        page.goto(overview)
+        page.get_by_text("Other ways to hand in").click()
+        page.get_by_role("button", name="Download my work").click()
+
+    ask_for_the_file()
+    expect(page.locator("#file-error")).to_contain_text("Start a scenario first")
+    assert "409" in watch.errors.pop()
+    page.get_by_role("link", name=f"Start: {the_scenario(LESSON, scenario).title}").click()
+    Lab(page).ready()
+    with page.expect_download() as download:
+        ask_for_the_file()
+    expect(page.locator(".hw-o [role=status]").first).to_contain_text("is saved")
+    options = "--data-dir", str(served.data_folder()), "--scenarios", scenario, "--format=totals-csv"
+    assert main(["grade", str(Lab(page).save(download.value, tmp_path)), *options, f"--out={tmp_path}/out.csv"]) == 0
+    points, possible = map(float, (tmp_path / "out.csv").read_text(encoding="utf-8").split(",")[-2:])
+    assert points == pytest.approx(0.8 * possible)
 
 
 def test_quiz_keeps_a_selection_warns_of_its_end_and_only_then_shows_results(page, served, keys):

@@ -15,7 +15,7 @@ from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.progress import apply_gradebook
 from app.teaching.grading.weights import HOMEWORK_WEIGHTS
 from app.teaching.homework.documents import homework_document, results_document
-from app.teaching.homework.gradebook import export_recordings, grades, without_problems
+from app.teaching.homework.gradebook import assignment_of, export_recordings, grades
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.lti.status import add_deliveries
 from app.teaching.roster.names import read_title
@@ -109,7 +109,7 @@ def results_router(context: Context) -> APIRouter:
         auth.check_instructor(request)
         homework = registry.find(identity)
         state = homework.state
-        package = grade_package(without_problems(homework), context.signer.key, _roster(context, homework))
+        package = grade_package(assignment_of(homework), context.signer.key, _roster(context, homework))
         return _zip(package, f"homework-{state.code}-autograder")
 
     return router

@@ -25,7 +25,7 @@ from app.teaching.grading.naming import PSEUDONYM
 from app.teaching.grading.pages import is_page, traces_in
 from app.teaching.grading.signature import check_signature
 from app.teaching.homework.documents import homework_document, student_document
-from app.teaching.homework.gradebook import assignment_of, recordings_zip, report
+from app.teaching.homework.gradebook import assignment_of, problem_set, recordings_zip, report
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import HomeworkStudent
 from app.teaching.roster.entries import offered_names
@@ -229,7 +229,8 @@ def downloads_router(context: Context) -> APIRouter:
         if not texts:
             raise RequestError("no_work", Errors.no_work_yet(), status=409)
         assignment, lesson = assignment_of(homework), homework.catalogue.spoken(words.tag).working[0]
-        arguments = assignment, lesson, texts, student.identity, context.signer, words
+        exercises = problem_set(homework, assignment, student).export(lesson.id)
+        arguments = assignment, lesson, texts, student.identity, context.signer, words, "", (), exercises
         return JSONResponse(await context.workers.submit(save_work, *arguments), headers=NO_STORE)
 
     @router.get("/traces")

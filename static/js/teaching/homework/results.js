@@ -274,30 +274,14 @@ function drawStudents(known) {
   `;
 }
 
-/** @param {Pick<Results, "in_course">} known */
-const offersAutograder = ({ in_course }) => hasKey && !in_course;
-
-/**
- * Say what counts here, and in the autograder if that differs.
- * @param {Results} known
- */
-function drawShares({ shares, autograder, ...known }) {
-  if (!shares?.total) return null;
-  const differs = autograder && shares.problems > 0 && offersAutograder(known);
-  return muted([
-    t("What counts: {parts}.", { parts: describeParts(shares) }),
-    " ",
-    differs && t("The autograder has no generated problems, so it divides its {total} points differently: {parts}.", {
-      total: shownPoints(autograder.total),
-      parts: describeParts(autograder),
-    }),
-  ]);
-}
+/** @param {Results} known */
+const drawShares = ({ shares }) =>
+  shares?.total ? muted(t("What counts: {parts}.", { parts: describeParts(shares) })) : null;
 
 /** @param {Results} known */
 function drawActions(known) {
   const traces = download(t("All traces"), "handed-in", t("Everything that was handed in, with names"));
-  const autograder = offersAutograder(known) && download(
+  const autograder = hasKey && !known.in_course && download(
     t("Autograder for Gradescope"),
     "autograder",
     t("Contains the server's signing key: don't share it with students"),

@@ -35,7 +35,7 @@ const page = byId("homework");
 
 /**
  * The state of the page: the student's work, and what its buttons have reported.
- * @typedef {Own & {isHandingIn?: boolean, scoreNote?: string, linkNote?: unknown, deletionNote?: string}} State
+ * @typedef {Own & {isHandingIn?: boolean, scoreNote?: string, linkNote?: unknown, deletionNote?: string, downloadNote?: string}} State
  * @typedef {(changes: Partial<State>) => void} Update
  */
 /** @type {State|null} */
@@ -175,8 +175,16 @@ function handingIn(state, update) {
   `;
 }
 
-/** @param {Own} own */
-function otherWays({ homework, open }) {
+/**
+ * @param {State} state
+ * @param {Update} update
+ */
+function otherWays({ homework, open, you, downloadNote }, update) {
+  async function download() {
+    const { downloadWork } = await import("../../room/work_dialogs.js");
+    const notify = (/** @type {{says: string}} */ { says }) => update({ downloadNote: says });
+    downloadWork({ notify }, await ask("GET", `/${homework}/saved-work`), you);
+  }
   /** @type {{file: File|null}} */
   const chosen = { file: null };
   const upload = async () =>
@@ -193,7 +201,9 @@ function otherWays({ homework, open }) {
     <details class="hw-o">
       <summary>${t("Other ways to hand in")}</summary>
       <p>${t("For Gradescope, download your signed work and upload it there.")}</p>
-      ${linkButton(t("Download my work"), at(`/api/homework/${homework}/traces`), { download: true })}${chooser}
+      ${button(t("Download my work"), () => withErrorIn(byId("file-error"), download))}
+      <p class="field-h" role="status">${downloadNote}</p>
+      ${chooser}
       <div class="trouble" id="file-error" role="alert"></div>
     </details>
   `;
@@ -256,7 +266,7 @@ function showOwn(own) {
     Object.assign(own, changes);
     const content = html`
       ${head(own)}${identityLine(own)}${scenarios(own)}${handingIn(own, update)}
-      ${own.shares && drawWeights(own.shares)}${otherWays(own)}${!own.course && account(own, update)}
+      ${own.shares && drawWeights(own.shares)}${otherWays(own, update)}${!own.course && account(own, update)}
     `;
     renderPage(keyed(own, content), page);
   }

@@ -201,10 +201,9 @@ def test_the_autograder_says_what_counts_in_it(served):
     results = teacher.ask("GET", f"{path}/results")
     parts = "problems", "goals", "questions"
     assert [results["shares"][part] for part in parts] == [80, 14.67, 5.33]
-    assert [results["autograder"][part] for part in parts] == [0, 73.33, 26.67]
     readme = ZipFile(io.BytesIO(teacher.client.get(f"{path}/autograder").content)).read("README.txt").decode()
-    assert "up to 100 points:\n  goals: 73.33 (73%)\n  questions: 26.67 (27%)\n" in readme
-    assert "no generated problems" in readme
+    assert "up to 100 points:\n  problems: 80 (80%)\n  goals: 14.67 (15%)\n  questions: 5.333 (5%)\n" in readme
+    assert "no generated problems" not in readme
 
 
 def test_a_lesson_whose_rubric_takes_the_best_answer_has_no_late_ones(served, tmp_path, capsys):

@@ -32,7 +32,7 @@ const packWork = (traces, more) => ask("POST", "/saved-work", { traces, ...more 
  * @param {SavedWork} work
  * @param {string} name
  */
-export function downloadWork(lab, { title, scenarios, page }, name) {
+function downloadWork(lab, { title, scenarios, page }, name) {
   const file = workFileName(name, title, scenarios);
   saveFile(file, new Blob([page], { type: "text/html" }));
   const total = (/** @type {"points"|"possible"} */ field) =>

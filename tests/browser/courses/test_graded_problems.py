@@ -138,7 +138,7 @@ def test_graded_puzzle_is_played_in_the_lab_and_saved_in_a_file(page, served, ke
     Lab(page).ready()
     with page.expect_download() as download:
         ask_for_the_file()
-    expect(page.locator(".hw-o [role=status]").first).to_contain_text("is saved")
+    expect(page.locator(".hw-o [role=status]").first).to_contain_text("contains all your work")
     options = "--data-dir", str(served.data_folder()), "--scenarios", scenario, "--format=totals-csv"
     assert main(["grade", str(Lab(page).save(download.value, tmp_path)), *options, f"--out={tmp_path}/out.csv"]) == 0
     points, possible = map(float, (tmp_path / "out.csv").read_text(encoding="utf-8").split(",")[-2:])

@@ -15,6 +15,7 @@ import { emptyPage, hint, muted, renderPage } from "../shared/templates.js";
 import { enterThroughCourse, linkToCourse } from "../shared/way_back.js";
 import { drawExercise } from "../../practice/exercises.js";
 import { forgetAssigned, noteAssigned } from "../../page/assigned.js";
+import { downloadHomework } from "./download.js";
 import { HOMEWORK_ERRORS } from "./errors.js";
 import { count, shownPoints } from "../../words/numbers.js";
 import { clauses } from "../../words/punctuation.js";
@@ -179,12 +180,9 @@ function handingIn(state, update) {
  * @param {State} state
  * @param {Update} update
  */
-function otherWays({ homework, open, you, downloadNote }, update) {
-  async function download() {
-    const { downloadWork } = await import("../../room/work_dialogs.js");
-    const notify = (/** @type {{says: string}} */ { says }) => update({ downloadNote: says });
-    downloadWork({ notify }, await ask("GET", `/${homework}/saved-work`), you);
-  }
+function otherWays(state, update) {
+  const { homework, open, downloadNote } = state;
+  const download = async () => update({ downloadNote: await downloadHomework(state) });
   /** @type {{file: File|null}} */
   const chosen = { file: null };
   const upload = async () =>

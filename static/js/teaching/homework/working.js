@@ -93,8 +93,8 @@ export class Working {
    */
   saveWork = async (lab) => {
     await withErrorNotice(lab, async () => {
-      const { downloadWork } = await import("../../room/work_dialogs.js");
-      downloadWork(lab, await ask("GET", `/${this.own.homework}/saved-work`), this.own.you);
+      const { downloadHomework } = await import("./download.js");
+      lab.notify({ says: await downloadHomework(this.own) });
     });
   };
 

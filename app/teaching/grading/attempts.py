@@ -39,7 +39,7 @@ class CheckedAttempt(NamedTuple):
     is_signed: bool
 
 
-class Series(NamedTuple):
+class AttemptSeries(NamedTuple):
     """The attempts that one rule grades together. `scenario` is LESSON/SCENARIO.
 
     A student who works alone has one series for a scenario. A file from homework has the homework's exercises instead,
@@ -52,7 +52,7 @@ class Series(NamedTuple):
     is_signed: bool = True
 
 
-Outcomes = Mapping[Series, Sequence[CheckedAttempt]]
+Outcomes = Mapping[AttemptSeries, Sequence[CheckedAttempt]]
 """The attempts in one file, oldest first."""
 
 
@@ -89,9 +89,9 @@ def judge_file(
         return {}
     is_file_signed = key is not None and file.is_signed_by(key)
     signed = check_attempts(attempts, key) if key is not None and is_file_signed else [False] * len(attempts)
-    outcomes: dict[Series, list[CheckedAttempt]] = {}
+    outcomes: dict[AttemptSeries, list[CheckedAttempt]] = {}
 
-    def add(series: Series, attempt: SavedAttempt, is_signed: bool) -> None:
+    def add(series: AttemptSeries, attempt: SavedAttempt, is_signed: bool) -> None:
         if len(own := outcomes.setdefault(series, [])) < series.exercise.tries:
             outcome = _wrong(attempt) if only_signatures else _judge(series, attempt)
             # A homework keeps its verdicts, even if a later version marks differently.
@@ -100,9 +100,9 @@ def judge_file(
 
     for attempt, is_signed in zip(attempts, signed, strict=True):
         if attempt.scenario in exercises:
-            add(Series(attempt.scenario, exercises[attempt.scenario]), attempt, is_signed)
+            add(AttemptSeries(attempt.scenario, exercises[attempt.scenario]), attempt, is_signed)
     for each in homework:
-        series = Series(f"{each.lesson}/{each.exercise.scenario}", each.exercise, True, is_file_signed)
+        series = AttemptSeries(f"{each.lesson}/{each.exercise.scenario}", each.exercise, True, is_file_signed)
         outcomes.setdefault(series, [])
         for attempt in each.attempts:
             add(series, attempt, is_file_signed)
@@ -113,7 +113,7 @@ def _wrong(saved: SavedAttempt) -> AttemptOutcome:
     return AttemptOutcome(saved.key, finished=True, correct=False, at_s=saved.at_s)
 
 
-def _judge(series: Series, saved: SavedAttempt) -> AttemptOutcome:
+def _judge(series: AttemptSeries, saved: SavedAttempt) -> AttemptOutcome:
     """Judge an attempt. It is wrong if it is unfinished, cannot be judged, or is about another kind of problem."""
     exercise, key, wrong = series.exercise, saved.key, _wrong(saved)
     try:
@@ -139,7 +139,7 @@ def score_attempts(
     names = [f"{assignment.lesson}/{each.id}" for each in assignment.scenarios] if assignment.problem_points else []
     shares = _choose_series(names, exercises, files)
 
-    def score(series: Series, attempts: Iterable[CheckedAttempt]) -> ProblemResult:
+    def score(series: AttemptSeries, attempts: Iterable[CheckedAttempt]) -> ProblemResult:
         exercise = series.exercise
         own = [replace(each.outcome, at_s=max(each.outcome.at_s, handed_in_s)) for each in attempts]
         # In the lab, one correct answer completes a scenario, so the rule of homework applies only after a mistake.
@@ -161,7 +161,7 @@ def score_attempts(
 
 def _choose_series(
     names: Sequence[str], exercises: Mapping[str, Exercise], files: Sequence[Outcomes]
-) -> dict[Series, float]:
+) -> dict[AttemptSeries, float]:
     """Return the series that count for a student, each with its share of the points for problems.
 
     All scenarios have the same share, but a homework's exercises divide theirs equally, as on the server. They replace
@@ -170,9 +170,9 @@ def _choose_series(
     answered = {series.is_homework for file in files for series, own in file.items() if own}
     found = dict.fromkeys(series for file in files for series in file if series.is_homework and answered != {False})
     assigned = [each for each in found if each.is_signed] or list(found)
-    chosen: list[Series] = []
+    chosen: list[AttemptSeries] = []
     for name in names:
-        usual = [Series(name, exercises[name])] if name in exercises else []
+        usual = [AttemptSeries(name, exercises[name])] if name in exercises else []
         chosen += [each for each in assigned if each.scenario == name] or usual
     homework = [each.scenario for each in chosen if each.is_homework]
     scenarios = len({each.scenario for each in chosen})

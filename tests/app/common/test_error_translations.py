@@ -237,7 +237,9 @@ def test_reasons_for_rejecting_a_trace_are_translated(client: Browser) -> None:
 def test_export_warnings_are_translated(serve: Serve) -> None:
     owner = presenter(serve())
     student(owner, "王伟")
-    body = {"form": "canvas-csv", "gradebook": "Student,ID\nAda,1\n"}
+    body = {"form": "canvas-csv", "gradebook": "Student,ID\n李娜,1\nAda,2\n"}
+    assert_chinese(owner.client.post(f"{owner.path}/grades", json=body, headers=HEADERS).json()["says"])
+    student(owner, "李娜")
     notes = owner.client.post(f"{owner.path}/grades", json=body, headers=HEADERS).json()["notes"]
     assert len(notes) == 2
     for note in notes:

@@ -270,7 +270,7 @@ def test_a_late_student_uploads_and_deletes_a_project(page: Page, new_context: N
     page.route("**/api/courses/*", lambda route: route.fulfill(json=route.fetch().json() | {"expires_soon": True}))
     page.get_by_role("link", name="Chidi Eze").click()
     expect(page.get_by_text("This student's work was deleted on")).to_be_visible()
-    expect(page.get_by_text("Export the gradebook now")).to_be_visible()
+    expect(page.get_by_text("Keep an export of the gradebook")).to_be_visible()
 
 
 def test_the_gradebook_of_a_large_course(page: Page, server: Server) -> None:

@@ -11,6 +11,7 @@ from app.cli.sheets.reader import Reader
 from tests.browser.conftest import NewContext, Server
 from tests.browser.lab import Lab
 from tests.browser.legibility import illegible_at_rest
+from tests.browser.network import Network
 from tests.browser.reader import open_step, read_on
 from tests.catalogue import built_in_lessons
 
@@ -179,6 +180,18 @@ def test_a_reload_stays_on_the_completed_first_step(page: Page, server: Server) 
     lab.ready()
     expect(lab.lesson.locator(".btn.next.ready")).to_be_visible()
     expect(lab.lesson.get_by_role("heading", name="Appointed by hand")).to_be_visible()
+
+
+def test_an_action_pressed_before_the_goals_arrive_does_not_skip_its_step(page: Page, server: Server) -> None:
+    network = Network(page)
+    network.hold_after('"type":"keyframe"')
+    lab = Lab(page).open(server.url + FIRST)
+    lab.next_action.click()
+    # A busy page receives several frames between two draws, so the first goals that it draws come after the action.
+    network.held.remove(network.wait_for(page, '"type":"goals"'))
+    network.release()
+    expect(lab.lesson.locator(".btn.next.ready")).to_be_visible()
+    expect(lab.lesson.get_by_role("heading", name="One server")).to_be_visible()
 
 
 def test_lesson_links_open_in_a_new_tab_and_recordings_are_ticked(page: Page, server: Server) -> None:

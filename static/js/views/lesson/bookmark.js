@@ -100,6 +100,11 @@ export class Bookmark {
     this.#send({ type: "read", step: scenario.steps[at].id, turned });
   }
 
+  /** Keep the current step, even if the goals that would choose the first step to show have not arrived yet. */
+  stay() {
+    this.#hasBegun = true;
+  }
+
   /**
    * Return the branch on which a step was completed, unless it is the current branch. The step remains completed.
    * @param {LessonStep} step

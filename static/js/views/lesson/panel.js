@@ -87,6 +87,10 @@ export function createLessonPanel(root, draw, send, read) {
   lightServers(body, send);
   showTooltips(body);
   body.addEventListener("scroll", () => body.classList.toggle("scrolled", body.scrollTop > 0), { passive: true });
+  // Otherwise an action that is pressed before the goals arrive would look like progress from before a reload.
+  body.addEventListener("click", ({ target }) => {
+    if (/** @type {Element} */ (target).closest("button.act")) bookmark.stay();
+  }, { capture: true });
 
   /** @param {ViewModel} vm */
   function update(vm) {

@@ -182,7 +182,7 @@ def test_a_reload_stays_on_the_completed_first_step(page: Page, server: Server) 
     expect(lab.lesson.get_by_role("heading", name="Appointed by hand")).to_be_visible()
 
 
-def test_an_action_pressed_before_the_goals_arrive_does_not_skip_its_step(page: Page, server: Server) -> None:
+def test_an_action_pressed_before_the_goals_arrive_keeps_the_learners_place(page: Page, server: Server) -> None:
     network = Network(page)
     network.hold_after('"type":"keyframe"')
     lab = Lab(page).open(server.url + FIRST)
@@ -192,6 +192,17 @@ def test_an_action_pressed_before_the_goals_arrive_does_not_skip_its_step(page: 
     network.release()
     expect(lab.lesson.locator(".btn.next.ready")).to_be_visible()
     expect(lab.lesson.get_by_role("heading", name="One server")).to_be_visible()
+
+    page.reload()
+    lab.lesson.locator(".btn.next.ready").click()
+    expect(lab.lesson.get_by_role("heading", name="One value")).to_be_visible()
+
+    # On returning, the first step is shown until the goals arrive. Its button must not cost the learner their place.
+    network.hold_after('"type":"welcome"')
+    page.reload()
+    lab.lesson.get_by_role("button", name="Play").click()
+    network.release()
+    expect(lab.lesson.get_by_role("heading", name="One value")).to_be_visible()
 
 
 def test_lesson_links_open_in_a_new_tab_and_recordings_are_ticked(page: Page, server: Server) -> None:

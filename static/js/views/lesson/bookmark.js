@@ -100,9 +100,14 @@ export class Bookmark {
     this.#send({ type: "read", step: scenario.steps[at].id, turned });
   }
 
-  /** Keep the current step, even if the goals that would choose the first step to show have not arrived yet. */
-  stay() {
-    this.#hasBegun = true;
+  /**
+   * Choose the first step without waiting for the goals, unless there is earlier work to resume.
+   * @param {Scenario} scenario
+   * @param {ViewModel} vm
+   */
+  beginIfNew(scenario, vm) {
+    const isNew = vm.branches.every(({ last_position }) => last_position === 0);
+    if (isNew && !this.#hasBegun) this.#turnTo(scenario, 0);
   }
 
   /**

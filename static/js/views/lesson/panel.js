@@ -81,7 +81,7 @@ export function createLessonPanel(root, draw, send, read) {
   /** The playback speed and the needs that were last sent. */
   let [pace, sentNeeds] = [1, ""];
   let requested = new URLSearchParams(location.search).get("step") || null;
-  /** Whether the room is opening the requested step, which then begins anew. */
+  /** Whether the room is opening the requested step, which then starts again. */
   let isOpeningRequested = false;
 
   lightServers(body, send);
@@ -89,7 +89,7 @@ export function createLessonPanel(root, draw, send, read) {
   body.addEventListener("scroll", () => body.classList.toggle("scrolled", body.scrollTop > 0), { passive: true });
   // Otherwise an action that is pressed before the goals arrive would look like progress from before a reload.
   body.addEventListener("click", ({ target }) => {
-    if (/** @type {Element} */ (target).closest("button.act")) bookmark.stay();
+    if (/** @type {Element} */ (target).closest("button.act")) bookmark.beginIfNew(status.scenario, status.vm);
   }, { capture: true });
 
   /** @param {ViewModel} vm */

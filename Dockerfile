@@ -1,5 +1,5 @@
 # Orbital Raft with the compiled engine and the editor. See docs/operators/several-servers.md#containers.
-ARG PYTHON=3.11
+ARG PYTHON=3.14
 
 FROM python:${PYTHON}-slim AS build
 RUN apt-get update && apt-get install --yes --no-install-recommends gcc libc6-dev

@@ -56,7 +56,6 @@ def use_normal_priority():
 
 def _fork_context():
     context = multiprocessing.get_context("forkserver")
-    # Before Python 3.12.8, the fork server does not inherit `sys.path`.
     context.set_forkserver_preload([*({"tests.compiled"} & sys.modules.keys()), "tests.preload"])
     return context
 

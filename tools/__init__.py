@@ -5,5 +5,5 @@ Read `__main__` first: it lists the commands.
 
 import sys
 
-if sys.version_info < (3, 11):
-    sys.exit("orbital-raft: Python 3.11 or newer is needed; this is " + sys.version.split()[0])
+if sys.version_info < (3, 14):
+    sys.exit("orbital-raft: Python 3.14 or newer is needed; this is " + sys.version.split()[0])

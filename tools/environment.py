@@ -123,7 +123,8 @@ class Environment:
         return self._exists() and (self._holds(wanted) or self._holds("development"))
 
     def _exists(self) -> bool:
-        return (self.venv / "pyvenv.cfg").is_file() and succeeds([self.python, "-c", ""])
+        """Return whether there is an environment whose Python still starts and is new enough."""
+        return (self.venv / "pyvenv.cfg").is_file() and succeeds([self.python, "-B", ROOT / "tools" / "__init__.py"])
 
     def _install(self, wanted: str) -> None:
         if not self._exists():

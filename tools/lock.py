@@ -13,15 +13,15 @@ from typing import Final
 
 from tools.environment import LOCKS, ROOT, Environment, certificates, executable, pinned, runs, stop
 
+PYTHON: Final = (ROOT / ".python-version").read_text(encoding="utf-8").strip()
 OPTIONS: Final = (
-    *("--universal", "--python-version", "3.11", "--generate-hashes"),
+    *("--universal", "--python-version", PYTHON, "--generate-hashes"),
     *("--no-annotate", "--custom-compile-command", "make lock", "--quiet"),
 )
 PLATFORMS: Final = (
     *("x86_64-manylinux_2_28", "aarch64-manylinux_2_28", "x86_64-pc-windows-msvc"),
     *("x86_64-apple-darwin", "aarch64-apple-darwin"),
 )
-PYTHONS: Final = ("3.11", "3.12", "3.13", "3.14")
 WITHOUT_WHEEL: Final = "pysyncobj"
 """This is published only as source, but is pure Python."""
 
@@ -52,9 +52,9 @@ def write(environment: Environment, *, upgrade: bool) -> None:
                 stop(f"{file} could not be written")
     for file, text in site_locks().items():
         (ROOT / file).write_text(text, encoding="utf-8", newline="\n")
-    for file, platform, python in product(LOCKS.values(), PLATFORMS, PYTHONS):
-        if not has_wheels(environment, ROOT / file, platform, python):
-            stop(f"{file} lacks a wheel for Python {python} on {platform}; hold the package back there with a marker")
+    for file, platform in product(LOCKS.values(), PLATFORMS):
+        if not has_wheels(environment, ROOT / file, platform, PYTHON):
+            stop(f"{file} lacks a wheel for Python {PYTHON} on {platform}; hold the package back there with a marker")
 
 
 def has_wheels(environment: Environment, lock: Path, platform: str, python: str) -> bool:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import ast
 from collections.abc import Collection, Iterable
-from typing import Final, TypeAlias
+from typing import Final
 
 IMPORTS: Final = (
     "; from copyreg import pickle; from dataclasses import make_dataclass; from typing import Any, TYPE_CHECKING"
@@ -48,7 +48,7 @@ int.
 """
 
 
-Field: TypeAlias = tuple[str, str, str]
+type Field = tuple[str, str, str]
 """A field's name, type, and default including the equals sign."""
 
 

@@ -236,7 +236,8 @@ def _paths(routes: Iterable[Any]) -> Iterator[str]:
             continue
         path = re.sub(r"\{\w+(:\w+)?\}", "{}", route.path)
         methods = getattr(route, "methods", None) or ["MOUNT" if hasattr(route, "routes") else "WEBSOCKET"]
-        yield from (f"{method} {path}" for method in methods)
+        # FastAPI answers HEAD on every route for GET.
+        yield from (f"{method} {path}" for method in {*methods, *(["HEAD"] if "GET" in methods else [])})
 
 
 def find_streams() -> dict[str, Any]:

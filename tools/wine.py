@@ -52,7 +52,7 @@ def prepare() -> bool:
         shutil.rmtree(FOLDER, ignore_errors=True)
         FOLDER.mkdir(parents=True)
         channel = ("--platform", "win-64", "-c", "conda-forge")
-        _run("micromamba", "create", "-y", "-q", "-p", PYTHON.parent, *channel, "python=3.12")
+        _run("micromamba", "create", "-y", "-q", "-p", PYTHON.parent, *channel, "python=3.14")
         _run("wine", "winecfg", "-v", "win10")
         _add_random_library()
         customization.write_text(SITE_CUSTOMIZE, encoding="utf-8")

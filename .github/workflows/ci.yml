@@ -18,7 +18,7 @@ jobs:
     timeout-minutes: 90
     # The script installs browsers and servers from Debian 12's packages, as root. Some tests need an init process to reap what they kill.
     container:
-      image: python:3.11-bookworm
+      image: python:3.14-bookworm
       options: --init --shm-size 2g
     steps:
       - uses: actions/checkout@v5

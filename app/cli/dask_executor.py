@@ -12,7 +12,7 @@ from contextlib import contextmanager, suppress
 from functools import cache, partial
 from pathlib import Path
 from time import monotonic
-from typing import Any, Final, ParamSpec, TypeVar
+from typing import Any, Final
 
 import dask.config
 from distributed import Client, KilledWorker
@@ -29,8 +29,6 @@ NOISY_LOGGERS: Final = ("distributed", "distributed.client", "tornado.applicatio
 
 Requirement = Callable[[], str]
 """A function that runs on a worker and returns what is missing there, or "". It must be picklable."""
-P = ParamSpec("P")
-T = TypeVar("T")
 
 
 class DaskError(Exception):
@@ -49,7 +47,7 @@ class DaskExecutor(Executor):
         self._executor: Executor = client.get_executor(pure=False)
         self._expected = build(), pickle.dumps(requirement)
 
-    def submit(self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> Future[T]:
+    def submit[**P, T](self, fn: Callable[P, T], /, *args: P.args, **kwargs: P.kwargs) -> Future[T]:
         """Schedule a call on a worker."""
         # Dask would search the arguments for its own objects, and rebuild the containers and dataclasses among them.
         call = pickle.dumps(partial(fn, *args, **kwargs))

@@ -60,7 +60,7 @@ def read_archive(
                     raise ArchiveTooLargeError(Excess.unpacked(f"{max_bytes:,}"))
                 if len(files) > max_files:
                     raise ArchiveTooLargeError(Excess.files(f"{max_files:,}"))
-    except (BadZipFile, RuntimeError, EOFError, OSError, OverflowError, UnicodeDecodeError, zlib.error):
+    except BadZipFile, RuntimeError, EOFError, OSError, OverflowError, UnicodeDecodeError, zlib.error:
         raise ArchiveError from None
     return files
 

@@ -37,5 +37,5 @@ def read_manifest(folder: Path) -> Manifest | None:
     try:
         document = json.loads((folder / MANIFEST).read_bytes())
         return {"engine": document["engine"], "entries": document["entries"]}
-    except (OSError, ValueError, KeyError, TypeError):
+    except OSError, ValueError, KeyError, TypeError:
         return None

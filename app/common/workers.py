@@ -17,7 +17,7 @@ from functools import partial
 from http import HTTPStatus
 from multiprocessing import connection, get_context, parent_process
 from time import process_time
-from typing import TYPE_CHECKING, Any, Final, TypeVar, TypeVarTuple, Unpack
+from typing import TYPE_CHECKING, Any, Final
 
 from app.common.errors import RequestError
 from app.common.memory import tune_garbage_collector
@@ -27,8 +27,6 @@ from raft_core.phrase import Text, Texts
 if TYPE_CHECKING:
     from ctypes import c_double
 
-T = TypeVar("T")
-Ts = TypeVarTuple("Ts")
 
 PUBLIC_NICENESS = 5
 """The niceness of the processes that run public jobs, which lowers their priority in the operating system."""
@@ -70,7 +68,7 @@ class Workers:
         view.visitor = address
         return view
 
-    def submit(self, work: Callable[[Unpack[Ts]], T], *args: *Ts) -> asyncio.Future[T]:
+    def submit[*Ts, T](self, work: Callable[[*Ts], T], *args: *Ts) -> asyncio.Future[T]:
         """Run `work` in a worker process.
 
         The function and its arguments must be picklable. It must be safe to repeat, because it runs again if its
@@ -267,7 +265,7 @@ def _busy() -> RequestError:
 
 
 def _kill(executor: ProcessPoolExecutor) -> None:
-    # The executor has no public method for this before Python 3.14.
+    # `kill_workers` would also shut the executor down and cancel its future, which must fail with BrokenExecutor.
     for process in list(executor._processes.values()):
         process.kill()
 

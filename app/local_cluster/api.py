@@ -81,7 +81,7 @@ async def _read_value(request: Request) -> str | None:
             if len(body := body + chunk) > MAX_VALUE_BYTES:
                 return None
         return body.decode()
-    except (UnicodeDecodeError, ClientDisconnect):
+    except UnicodeDecodeError, ClientDisconnect:
         return None
 
 

@@ -9,7 +9,7 @@ import json
 import sys
 from collections.abc import Callable
 from dataclasses import fields
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from raft_core.configuration import Configuration
 from raft_core.ids import NOBODY, SERVER_NAMES, ServerId, server_number
@@ -37,7 +37,6 @@ DATA: Final = "data"
 """The only key of the lab's state machine. In a snapshot, it has the state of the host's machine."""
 
 Json = dict[str, Any]
-X = TypeVar("X")
 
 
 class BuiltInProgram:
@@ -111,7 +110,7 @@ class BuiltInProgram:
         return TYPES[sent["type"]](source=sender, target=self._node.id, **values)
 
 
-def _react(reaction: Reaction, handle: Callable[[Reaction, X], None], input_: X) -> None:
+def _react[X](reaction: Reaction, handle: Callable[[Reaction, X], None], input_: X) -> None:
     """Run a handler with all that follows from it, as `World.react` does."""
     handle(reaction, input_)
     while reaction.commit_advanced or reaction.node.is_dirty:

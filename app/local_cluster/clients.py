@@ -74,7 +74,7 @@ class HttpClient:
         try:
             if not self._request(call):
                 return None
-        except (OSError, HTTPException):
+        except OSError, HTTPException:
             self._move_on()
         self._workload.calls.append(call)
         return call

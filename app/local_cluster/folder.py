@@ -62,6 +62,6 @@ class DataFolder:
             if (found["servers"], found["built_in"]) == (self._manifest["servers"], self._manifest["built_in"]):
                 return [str(word) for word in found.get("command") or ()] or None
             whose = f"{found['servers']} servers of {'the built-in Raft' if found['built_in'] else 'your own program'}"
-        except (ValueError, LookupError, TypeError):
+        except ValueError, LookupError, TypeError:
             whose = "an unknown cluster"
         raise ClusterError(f"{self._path} has the data of {whose}. {ADVICE}")

@@ -31,7 +31,7 @@ class KeyValueStore:
     def __init__(self, snapshot: str = "{}") -> None:
         try:
             self._machine = Machine.holding(dict(json.loads(snapshot)), {})
-        except (ValueError, TypeError):
+        except ValueError, TypeError:
             raise ProgramError("it restores the data of a snapshot that nobody took") from None
         self._size = sum(_size_of(key, value) for key, value in self._machine.values.items())
 

@@ -10,7 +10,6 @@ from functools import partial
 from typing import Final
 
 from fastapi import APIRouter, FastAPI
-from fastapi.routing import APIRoute
 from starlette.middleware.trustedhost import TrustedHostMiddleware
 
 from app.checking.own_raft.live import LOOPBACK, GuestProgram
@@ -122,18 +121,10 @@ def create_app(
     app.mount("/static", context.files, name="static")
     app.mount(PREFIX, SiteFiles(context))
     for router in routers(context):
-        answer_heads(router)
         # `include_router` would analyse every endpoint a second time, only to apply options that we do not use.
         app.router.routes.extend(router.routes)
     add_error_handlers(app, context)
     return app
-
-
-def answer_heads(router: APIRouter) -> None:
-    """Allow HEAD on every GET route, for monitors and `curl -I`."""
-    for route in router.routes:
-        if isinstance(route, APIRoute) and route.methods == {"GET"}:
-            route.methods = {"GET", "HEAD"}
 
 
 def library_of(settings: Settings, journal: Journal | None = None) -> Library:

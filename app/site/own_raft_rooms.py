@@ -48,7 +48,7 @@ class OwnRaftRooms(Worker):
         try:
             request = OpenRoomRequest(script=_playing_on(message["script"]) if "script" in message else None)
             room = self._room = await open_room(request, *services, words, guest)
-        except (RequestError, ValueError):
+        except RequestError, ValueError:
             reply({"type": "refused"})
             return
         context.rooms.close_all()

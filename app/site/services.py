@@ -4,16 +4,12 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable
-from typing import TypeVar, TypeVarTuple, Unpack
 
 from app.common.security import KEY_BYTES, Signer
 from app.common.workers import Workers
 from app.lab.live.store.room_store import RoomStore
 from app.lab.live.turns import wait_for_turn
 from app.learning.practice.service import Practice
-
-T = TypeVar("T")
-Ts = TypeVarTuple("Ts")
 
 
 class InlineWorkers(Workers):
@@ -25,7 +21,7 @@ class InlineWorkers(Workers):
     def __init__(self) -> None:
         super().__init__(max_count=1)
 
-    def submit(self, work: Callable[[Unpack[Ts]], T], *args: *Ts) -> asyncio.Future[T]:
+    def submit[*Ts, T](self, work: Callable[[*Ts], T], *args: *Ts) -> asyncio.Future[T]:
         async def run() -> T:
             await wait_for_turn()
             return work(*args)
@@ -39,7 +35,7 @@ class InlinePractice(Practice):
     def warm_up(self) -> None:
         """Do nothing, because there is no worker to start."""
 
-    async def _run(self, job: Callable[[Unpack[Ts]], T], *args: *Ts) -> T:
+    async def _run[*Ts, T](self, job: Callable[[*Ts], T], *args: *Ts) -> T:
         return job(*args)
 
 

@@ -114,7 +114,7 @@ def _salvaged(path: Path) -> Iterator[Row]:
                     if row.is_intact:
                         yield row
                 return
-            except (sqlite3.DatabaseError, UnicodeDecodeError):
+            except sqlite3.DatabaseError, UnicodeDecodeError:
                 after, leap = after + leap, min(leap * 2, 1 << 20)
     except sqlite3.DatabaseError:
         return  # Nothing in the file is readable.

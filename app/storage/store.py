@@ -75,7 +75,7 @@ class Row(NamedTuple):
         """Whether the row matches its checksum."""
         try:
             return self.sum == checksum(self.stream, self.number, self.kind, self.data)
-        except (AttributeError, TypeError):
+        except AttributeError, TypeError:
             return False
 
     @property

@@ -16,7 +16,6 @@ from typing import (
     Any,
     ClassVar,
     Final,
-    Generic,
     Literal,
     Self,
     TypeVar,
@@ -28,8 +27,6 @@ from typing import (
 
 from app.storage.record import Record
 from app.storage.unknown_names import Reader, as_stored, mapping_reader, reader_for
-
-T = TypeVar("T")
 
 
 class Privacy(Enum):
@@ -45,6 +42,8 @@ class Privacy(Enum):
     """The name or login of a staff member. A name stays until the course is deleted."""
 
 
+# These are plain aliases, so that a field's annotation is the `Annotated` itself.
+T = TypeVar("T")
 Subject = Annotated[T, Privacy.SUBJECT]
 Personal = Annotated[T, Privacy.PERSONAL]
 PerStudent = Annotated[T, Privacy.PER_STUDENT]
@@ -63,7 +62,7 @@ class Absent(Enum):
 ABSENT: Final = Absent.ABSENT
 
 
-def optional(default: T) -> T:
+def optional[T](default: T) -> T:
     """Declare a field that is not stored while it has its default."""
     return field(default=default, metadata={"omitted": default})
 
@@ -137,10 +136,7 @@ class TimedRecord(TypedRecord):
         return Record(stream, self.kind, {**self.data, "at": self.at or int(now)})
 
 
-R = TypeVar("R", bound=TypedRecord)
-
-
-class StreamType(Generic[R]):
+class StreamType[R: TypedRecord]:
     """The kinds of records in the streams with a prefix. Pass their union both as `R` and as `types`."""
 
     def __init__(self, prefix: str, types: object) -> None:

@@ -17,7 +17,6 @@ from typing import (
     Any,
     NotRequired,
     Required,
-    TypeVar,
     Union,
     cast,
     get_args,
@@ -28,7 +27,6 @@ from typing import (
 
 from pydantic import BaseModel
 
-T = TypeVar("T")
 Reader = Callable[[Any], Any]
 
 
@@ -45,19 +43,19 @@ class KnownNames(dict[str, Any]):
     unknown: Mapping[str, Any]
 
 
-def read_known(declared: object, stored: T) -> T:
+def read_known[T](declared: object, stored: T) -> T:
     """Return a stored value with only the names that its type declares."""
     read = reader_for(declared)
     return stored if read is None else cast("T", read(stored))
 
 
-def keep_unknown(edited: T, original: object) -> T:
+def keep_unknown[T](edited: T, original: object) -> T:
     """Return an edited value with the unknown names that were set aside in the original."""
     if isinstance(edited, dict) and isinstance(original, dict):
         items = {name: keep_unknown(value, original.get(name)) for name, value in edited.items()}
         return cast("T", _with_unknown(items, {**_unknown(original), **_unknown(edited)}))
     if isinstance(edited, list) and isinstance(original, list):
-        return cast("T", list(map(keep_unknown, edited, _originals(edited, original))))
+        return cast("T", list(map(keep_unknown, edited, _originals(edited, original), strict=True)))
     return edited
 
 

@@ -30,7 +30,7 @@ def time_of(value: object) -> float:
     date = _DATE.fullmatch(text)
     if date is not None:
         year, month, day, text = int(date[1]), int(date[2]), int(date[3]), date[4]
-        day_s = datetime(year, month, day, tzinfo=timezone.utc).timestamp()  # noqa: UP017 - autograders run on 3.10
+        day_s = datetime(year, month, day, tzinfo=timezone.utc).timestamp()
         if date[5]:
             day_s -= int(f"{date[5]}1") * (int(date[6]) * 3600 + int(date[7]) * 60)
     clock = _CLOCK.fullmatch(text)

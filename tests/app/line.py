@@ -11,7 +11,7 @@ from contextlib import ExitStack
 from dataclasses import dataclass, field
 from pathlib import Path
 from time import monotonic
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import httpx
 import uvicorn
@@ -27,7 +27,6 @@ Frame = dict[str, Any]
 PATIENCE_S: Final = 120.0
 NO_CERTIFICATES: Final = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
 """For plain HTTP clients, each of which would otherwise spend 30 ms loading CA certificates."""
-T = TypeVar("T")
 
 
 def anything(_: Frame) -> bool:
@@ -100,7 +99,7 @@ class Served:
         """The server's base URL."""
         return f"http://127.0.0.1:{self.port}"
 
-    def run(self, work: Coroutine[Any, Any, T]) -> T:
+    def run[T](self, work: Coroutine[Any, Any, T]) -> T:
         """Run a coroutine on the server's event loop and return its result."""
         return asyncio.run_coroutine_threadsafe(work, self.server.servers[0].get_loop()).result(PATIENCE_S)
 

@@ -11,7 +11,7 @@ import sys
 from collections.abc import Callable, Iterator
 from functools import cache
 from pathlib import Path
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 from app.learning.explain.deciding import Reason, reason
 from app.learning.explain.sentences import about
@@ -32,7 +32,7 @@ from raft_core.sim.world import World
 from raft_core.variant import VARIANTS
 from tests.variants.scripts import DEMONSTRATIONS
 
-Told: TypeAlias = "tuple[World, Step, list[Verdict]]"
+type Told = tuple[World, Step, list[Verdict]]
 """A world, the step that led to it, and the decisions of that step."""
 
 SCENARIOS: Final = Path(__file__).parents[1] / "scenarios"

@@ -7,13 +7,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from time import monotonic
-from typing import Final, Self, TypeVar
+from typing import Final, Self
 
 from playwright.sync_api import Page
 
 from tests.browser.conftest import TIMEOUT_MS
-
-Result = TypeVar("Result")
 
 FRAME_MS: Final = 40
 INSTALL: Final = """(FRAME_MS) => {
@@ -85,7 +83,7 @@ class PageClock:
     def advance(self, milliseconds: int = FRAME_MS, frame_ms: int = FRAME_MS) -> None:
         self._page.evaluate("(times) => advanceClock(...times)", [milliseconds, frame_ms])
 
-    def advance_until(self, condition: Callable[[], Result], step_ms: int = FRAME_MS) -> Result:
+    def advance_until[Result](self, condition: Callable[[], Result], step_ms: int = FRAME_MS) -> Result:
         """Advance in steps until a function returns a true value, and return that."""
         deadline = monotonic() + TIMEOUT_MS / 1000
         while not (result := condition()):

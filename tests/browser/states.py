@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from typing import Final, TypeAlias
+from typing import Final
 
 from playwright.sync_api import Page, expect
 
@@ -49,7 +49,7 @@ for (const many of document.querySelectorAll('main section, main tbody')) {
 """
 
 
-State: TypeAlias = Callable[["Visitor"], object]
+type State = Callable[[Visitor], object]
 
 
 class Visitor:

@@ -1,7 +1,7 @@
 """The image that the Dockerfile builds, in use. `make try-image` runs this file.
 
 Buildah builds and runs it in a chroot, so it needs root, but no container engine and no registry of images. Debian 12
-with its own Python 3.11 stands in for the base image.
+with conda-forge's Python stands in for the base image.
 """
 
 import os
@@ -19,9 +19,9 @@ from tests.browser.site import READY
 from tests.project.deployment import command_of
 from tests.servers import require
 from tools.environment import ROOT
+from tools.lock import PYTHON
 
-BASE = "docker.io/library/python:3.11-slim"
-PACKAGES = "ca-certificates,python3-pip,python3-venv,libpython3-dev,python-is-python3"
+BASE = f"docker.io/library/python:{PYTHON}-slim"
 CERTIFICATES = "etc/ssl/host.pem"
 SCRIPT = ROOT / "tests" / "scenarios" / "figure_7.raft"
 IS_COMPILED = "from raft_core.sim import world; assert not world.__file__.endswith('.py')"
@@ -35,10 +35,10 @@ def build_base(buildah):
     """Store a minimal Debian with Python under the name of the official image."""
     container = output(*buildah, "from", "scratch")
     root = Path(output(*buildah, "mount", container))
-    output(require("debootstrap"), "--variant=minbase", f"--include={PACKAGES}", "bookworm", root)
-    # The official image lets pip install into its Python.
-    (root / "usr/lib/python3.11/EXTERNALLY-MANAGED").unlink()
-    variables = ["--env=PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "--env=LANG=C.UTF-8"]
+    output(require("debootstrap"), "--variant=minbase", "--include=ca-certificates", "bookworm", root)
+    place = ("--prefix", root / "opt/python", "--relocate-prefix", "/opt/python", "--always-copy")
+    output(require("micromamba"), "create", "-y", "-q", *place, "-c", "conda-forge", f"python={PYTHON}", "pip")
+    variables = ["--env=PATH=/opt/python/bin:/usr/sbin:/usr/bin:/sbin:/bin", "--env=LANG=C.UTF-8"]
     # Downloads trust the same authorities as the host, which may be behind a proxy.
     if authorities := ssl.get_default_verify_paths().cafile:
         shutil.copy(authorities, root / CERTIFICATES)

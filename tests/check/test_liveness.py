@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import Final, TypeVar
+from typing import Final
 
 import pytest
 
@@ -19,9 +19,6 @@ from raft_core.sim.step import happen
 from raft_core.sim.world import World
 
 NEVER_HELD: Final = "premise never held"
-
-A = TypeVar("A")
-B = TypeVar("B")
 
 
 def verdicts(text: str) -> dict[str, str]:
@@ -48,7 +45,7 @@ def liveness(checks: Checks) -> list[Finding]:
     return [finding for finding in checks.findings if finding.property == "liveness"]
 
 
-def silenced(rule: Judgement[A, B]) -> Judgement[A, B]:
+def silenced[A, B](rule: Judgement[A, B]) -> Judgement[A, B]:
     """Return the rule with its last clause replaced by one that always fails."""
     never: Clause[A, B] = Clause(rule.clauses[-1].name, "5.2", "", lambda one, other: False, "", "")
     return with_clause(rule, never)

@@ -45,9 +45,9 @@ def autograder(tmp_path: Path) -> Autograder:
 
 
 def of_3_11(source: bytes) -> set[str]:
-    """Return a module's top-level imports that are unavailable in Python 3.10."""
+    """Return a module's top-level imports that are unavailable in Python 3.10. Newer syntax raises SyntaxError."""
     found = set()
-    for node in ast.parse(source).body:
+    for node in ast.parse(source, feature_version=(3, 10)).body:
         if isinstance(node, ast.ImportFrom):
             found |= {f"{node.module}.{alias.name}" for alias in node.names}
         elif isinstance(node, ast.Import):
@@ -61,7 +61,7 @@ def of_3_11(source: bytes) -> set[str]:
     ids=["lesson", "program"],
 )
 @pytest.mark.slow
-def test_package_imports_nothing_newer_than_python_3_10(content: Callable[[], bytes]) -> None:
+def test_package_uses_nothing_newer_than_python_3_10(content: Callable[[], bytes]) -> None:
     with zipfile.ZipFile(io.BytesIO(content())) as archive:
         modules = [name for name in archive.namelist() if name.endswith(".py")]
         needed = {name for name in modules if of_3_11(archive.read(name))}

@@ -133,7 +133,7 @@ def test_platform_key_rotation_is_supported(school: School) -> None:
 def test_unsigned_and_hmac_tokens_are_rejected(browser: Browser, school: School) -> None:
     query = browser.start_login("ada", "week-3")
     claims: Claims = jwt.decode(token(school, query), options={"verify_signature": False})
-    for key, algorithm in ((None, "none"), ("x" * 32, "HS256")):
+    for key, algorithm in ((None, "none"), (jwt.Key.load("x" * 32, "HS256"), "HS256")):
         forged = jwt.encode(claims, key, algorithm, {"kid": school.get_registration().get_kid()})
         assert code_of(browser.post_token(query["state"], forged)) == (403, "bad_signature")
 

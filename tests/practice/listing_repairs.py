@@ -27,7 +27,7 @@ def find_repair(listing, number):
         # A changed loop may never end.
         code = re.sub(r"while (.*):", r"for _ in range(20):\n        if not (\1): break", code)
         with suppress(Exception):
-            if all(map(eq, run_code(listing, code), expected)):
+            if all(map(eq, run_code(listing, code), expected, strict=True)):
                 return changed
     return None
 

@@ -8,10 +8,10 @@ from __future__ import annotations
 import math
 import re
 from collections.abc import Iterable, Mapping
-from typing import Final, NamedTuple, TypeAlias
+from typing import Final, NamedTuple
 
-Triple: TypeAlias = tuple[float, float, float]
-Matrix: TypeAlias = tuple[Triple, Triple, Triple]
+type Triple = tuple[float, float, float]
+type Matrix = tuple[Triple, Triple, Triple]
 
 GREY_WEIGHTS: Final[Triple] = (0.2126, 0.7152, 0.0722)
 VISIONS: Final[Mapping[str, Matrix]] = {

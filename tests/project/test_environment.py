@@ -11,6 +11,7 @@ from typing import Final
 
 import pytest
 
+from tests.project.test_platforms import python_3_10  # noqa: F401 - fixture
 from tools import browser, conda, environment, packages
 from tools import lock as locks
 from tools.__main__ import install_programs
@@ -90,6 +91,14 @@ def test_installing_for_the_tests_leaves_the_running_project_alone(installations
     assert [command[-1] for command in installations] == [ROOT / LOCKS["runtime"], ROOT, ROOT / LOCKS["development"]]
 
 
+def test_an_environment_with_an_older_python_is_replaced(installations, tmp_path, python_3_10):  # noqa: F811
+    venv = Environment(tmp_path / "venv")
+    subprocess.run([python_3_10, "-m", "venv", "--without-pip", venv.venv], check=True)
+    venv.prepare("runtime")
+    version = subprocess.check_output([venv.python, "-c", "import sys; print(sys.version)"], text=True)
+    assert version.strip() == sys.version
+
+
 def test_a_failed_installation_is_repeated_by_the_next_command(installations, tmp_path, monkeypatch):
     venv = Environment(tmp_path / "venv", "uv")
     venv.prepare("runtime")
@@ -105,9 +114,9 @@ def test_a_failed_installation_is_repeated_by_the_next_command(installations, tm
 @pytest.mark.skipif("ORBITAL_OFFLINE" in os.environ, reason="ORBITAL_OFFLINE is set: no packages can be had")
 def test_the_lock_has_wheels_for_every_platform(tmp_path):
     for platform in locks.PLATFORMS:
-        assert locks.has_wheels(Environment(), ROOT / LOCKS["development"], platform, locks.PYTHONS[0]), platform
+        assert locks.has_wheels(Environment(), ROOT / LOCKS["development"], platform, locks.PYTHON), platform
     (tmp_path / "newer.lock").write_text("cryptography==51.0.1")
-    assert not locks.has_wheels(Environment(), tmp_path / "newer.lock", "x86_64-apple-darwin", locks.PYTHONS[0])
+    assert not locks.has_wheels(Environment(), tmp_path / "newer.lock", "x86_64-apple-darwin", locks.PYTHON)
 
 
 @pytest.fixture

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import fields
-from typing import Any, TypeAlias
+from typing import Any
 
 from raft_core.explain import Choice, Judgement, Verdict
 from raft_core.rules import RAFT, Rules
 
-AnyRule: TypeAlias = "Judgement[Any, Any] | Choice[Any, Any, Any]"
-Subject: TypeAlias = Any
+type AnyRule = Judgement[Any, Any] | Choice[Any, Any, Any]
+type Subject = Any
 """An argument of a rule. Each rule has its own two types."""
 
-Listener: TypeAlias = Callable[[AnyRule, Subject, Subject], None]
+type Listener = Callable[[AnyRule, Subject, Subject], None]
 
 
 def all_rules(rules: Rules = RAFT) -> dict[str, AnyRule]:

@@ -180,7 +180,7 @@ class _Client:
         try:
             self._http.request("POST", "/v3/kv/put", body)
             self._http.getresponse().read()
-        except (OSError, HTTPException):
+        except OSError, HTTPException:
             self.close()
 
     def close(self) -> None:

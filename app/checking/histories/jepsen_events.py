@@ -133,7 +133,7 @@ def format_edn(value: object) -> str:
 def _nemesis_event(index: int, function: object, value: object, dump: Callable[[object], str]) -> NemesisEvent:
     try:
         text = "" if value is None else value if isinstance(value, str) else dump(value)
-    except (TypeError, NotImplementedError, RecursionError):
+    except TypeError, NotImplementedError, RecursionError:
         # The value is only displayed, so one that cannot be sorted or printed must not prevent a verdict.
         text = ""
     return NemesisEvent(index, str(function or "nemesis").removeprefix(":"), text)
@@ -171,7 +171,7 @@ def _first_form(text: str) -> Any:  # noqa: ANN401 - any EDN value
 def _parse_value(text: str, line: int) -> Any:  # noqa: ANN401 - any EDN value
     try:
         return _first_form(text.strip())
-    except (ValueError, IndexError):
+    except ValueError, IndexError:
         raise BadLineError(f"{line}: found {text[:40]!r}; expected a value such as nil, 3 or [1 2]") from None
 
 

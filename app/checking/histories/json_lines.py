@@ -51,7 +51,7 @@ def _fields(line: str) -> dict[str, Any]:
     """Parse a line into its fields. Names are case-insensitive, because Go capitalizes them."""
     try:
         found = json.loads(line)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise _bad_line(f"this is not a JSON object{_json_hint(line)}") from None
     if not isinstance(found, dict):
         raise _bad_line(f"found {_shown(found)}; legal is one JSON object per line")

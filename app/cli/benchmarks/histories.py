@@ -38,7 +38,7 @@ def main(folder: Path) -> int:
 def _check(path: Path) -> str:
     try:
         history = parse_history(path.read_text("utf-8"), parse_value("0") if "knossos" in path.parts else None)
-    except (BadLineError, UnicodeDecodeError):
+    except BadLineError, UnicodeDecodeError:
         return "refused"
     verdict, keys = search_keys(history.calls, history.values)
     if verdict == "no":

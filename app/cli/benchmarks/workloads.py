@@ -16,7 +16,7 @@ from pathlib import Path
 from random import Random
 from tempfile import mkdtemp
 from time import process_time
-from typing import Final, TypeAlias
+from typing import Final
 
 from app.cli.benchmarks.own import simulate
 from app.cli.benchmarks.work import Work
@@ -33,7 +33,7 @@ from raft_core.sim.world import World
 CLUSTER: Final = "cluster S1 S2 S3 S4 S5 seed=7"
 SECOND_US: Final = 1_000_000
 
-Run: TypeAlias = Callable[[], object]
+type Run = Callable[[], object]
 """The timed part of a workload."""
 
 

@@ -75,7 +75,7 @@ class Photographer:
         for number, step in enumerate(self._sheet.scenario.steps, 1):
             try:
                 self._sheet.problem = self._play_step(number, step)
-            except (PlaywrightTimeoutError, _StuckError):
+            except PlaywrightTimeoutError, _StuckError:
                 self._take(number, ["stuck"])
                 self._sheet.problem = f"step {number} cannot be completed with its buttons"
             if self._sheet.problem:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any, Final, Literal, TypeAlias, get_args
+from typing import Annotated, Any, Final, Literal, get_args
 
 import orjson
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter, ValidationError
@@ -344,7 +344,7 @@ class Sync(BrowserFrame):
     request: Request
 
 
-AnyBrowserFrame: TypeAlias = (
+AnyBrowserFrame = (
     Intervene
     | Act
     | RestartStep

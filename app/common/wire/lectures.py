@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Final, Literal, TypeAlias
+from typing import Annotated, Final, Literal
 
 from pydantic import Field, TypeAdapter
 
@@ -389,7 +389,7 @@ class Show(BrowserFrame):
     timing: str | None = Field(None, max_length=120, description="the moved action and its time, as the lab names them")
 
 
-AnyLectureFrame: TypeAlias = LectureDocument | LectureChanges | LectureView | LectureCall | LectureOver
+AnyLectureFrame = LectureDocument | LectureChanges | LectureView | LectureCall | LectureOver
 
 LECTURE_UNION: Final[TypeAdapter[AnyLectureFrame]] = TypeAdapter(
     Annotated[AnyLectureFrame, Field(discriminator="type")]

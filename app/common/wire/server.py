@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any, Final, Literal, TypeAlias, get_args
+from typing import Annotated, Any, Final, Literal, get_args
 
 import orjson
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
@@ -825,7 +825,7 @@ class Search(ServerFrame):
     script: str | None = None
 
 
-AnyServerFrame: TypeAlias = (
+AnyServerFrame = (
     Welcome
     | Keyframe
     | Steps

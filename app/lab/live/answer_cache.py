@@ -4,15 +4,13 @@ import asyncio
 from collections import OrderedDict, defaultdict
 from collections.abc import Hashable
 from time import monotonic
-from typing import Final, TypeVar, cast
+from typing import Final, cast
 
 from app.lab.live.recording import GiveWay
 from raft_core.causes.model import Harm, WhyAnswer
 from raft_core.causes.work import Work
 
 MAX_RESULTS: Final = 16
-
-T = TypeVar("T")
 
 
 class AnswerCache:
@@ -25,7 +23,7 @@ class AnswerCache:
         self.harms: dict[str, dict[Harm, WhyAnswer]] = defaultdict(dict)
         self.kept: dict[Hashable, str] = {}
 
-    async def get(self, key: Hashable, work: Work[T]) -> T:
+    async def get[T](self, key: Hashable, work: Work[T]) -> T:
         """Return the cached result for a key, or else that of `work`. A room computes one result at a time."""
         if key not in self._results:
             async with self._lock:
@@ -36,7 +34,7 @@ class AnswerCache:
             self._results.popitem(last=False)
         return cast("T", self._results[key])
 
-    async def _run(self, work: Work[T]) -> T:
+    async def _run[T](self, work: Work[T]) -> T:
         deadline = monotonic() + self._slice_s
         while True:
             try:

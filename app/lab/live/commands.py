@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final, TypeAlias
+from typing import Final
 
 from app.common.errors import RequestError
 from app.common.texts import Errors, Legal, Locations, Parts
@@ -79,7 +79,7 @@ LOOK_AHEAD_STEPS: Final = 2_000
 EXAMPLE: Final = "example "
 """The prefix with which *Show how* asks for the lab's moves, and their author in the trace."""
 WATCHER_FRAMES: Final = (Seek, Resume, Explain, Diagnose, Preview, SweepAction, PreviewMove)
-Asking: TypeAlias = (
+Asking = (
     Intervene
     | Act
     | RestartStep

@@ -31,7 +31,7 @@ class Commits:
     repeats: dict[int, dict[str, int]] = field(default_factory=dict)
 
     @classmethod
-    def at_end(cls, checks: Checks) -> "Commits":
+    def at_end(cls, checks: Checks) -> Commits:
         """Return the commits of a run whose steps were not recorded, as if all were made at its start."""
         log, originals, repeats = checks.committed_log, dict[Command, int](), dict[str, int]()
         if all(finding.property != "exactly_once" for finding in checks.findings):
@@ -54,7 +54,7 @@ class Commits:
                         original = _original_index(checks.committed_log, index)
                         self.repeats.setdefault(step.position, {})[str(index)] = original
 
-    def after(self, position: int) -> "Commits":
+    def after(self, position: int) -> Commits:
         """Return the commits after a position."""
         repeats = {at: found for at, found in self.repeats.items() if at > position}
         return Commits([each for each in self.indices if each[0] > position], repeats)

@@ -76,7 +76,7 @@ def is_signed(text: str, signer: Signer) -> bool:
     body, newline, last = text.replace("\r\n", "\n").rstrip("\n").rpartition("\n")
     try:
         line = json.loads(last)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return False
     if not isinstance(line, dict) or line.get("type") != "signature" or not isinstance(line.get("value"), str):
         return False

@@ -13,7 +13,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
 from dataclasses import dataclass
 from time import monotonic
-from typing import Final, Protocol, TypeVar
+from typing import Final, Protocol
 
 from app.checking.own_raft.processes import ProgramProcesses
 from app.common.errors import RequestError
@@ -75,8 +75,6 @@ Each takes about 5 KB with its step, and a server has hundreds of rooms. An olde
 64 steps.
 """
 KEPT_SWEEPS: Final = 3
-
-T = TypeVar("T")
 
 
 @dataclass(slots=True, frozen=True)
@@ -305,7 +303,7 @@ class Room:
         if not self._lock.locked():
             self.log.mark_soon(self.branch, at_once=True)
 
-    async def guard(self, work: Callable[[], Awaitable[T]]) -> T | None:
+    async def guard[T](self, work: Callable[[], Awaitable[T]]) -> T | None:
         """Run `work`. An unexpected exception ends this room without affecting the others."""
         try:
             return await work()

@@ -5,17 +5,15 @@ from collections import OrderedDict
 from collections.abc import Hashable
 from math import inf
 from time import monotonic
-from typing import Any, Final, Generic, TypeVar, cast
+from typing import Any, Final, cast
 
 from app.lab.live.turns import wait_for_turn
 from raft_core.causes.work import Work
 
 IDLE_S: Final = 60.0
 
-T = TypeVar("T")
 
-
-class SharedWork(Generic[T]):
+class SharedWork[T]:
     """One computation, which any number of viewers can advance. `result` is None until it `is_complete`."""
 
     def __init__(self, work: Work[T], slice_s: float) -> None:
@@ -52,7 +50,7 @@ class WorkCache:
         self._entries: OrderedDict[Hashable, SharedWork[Any]] = OrderedDict()
         self._expiry: asyncio.TimerHandle | None = None
 
-    def get(self, key: Hashable, work: Work[T]) -> SharedWork[T]:
+    def get[T](self, key: Hashable, work: Work[T]) -> SharedWork[T]:
         """Return the computation for a key. If there is none, add `work` without starting it."""
         found = self._entries.setdefault(key, SharedWork(work, self._slice_s))
         self._entries.move_to_end(key)

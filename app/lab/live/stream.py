@@ -7,7 +7,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from operator import attrgetter, itemgetter
 from time import monotonic
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 from zlib import compress, decompress
 
 import orjson
@@ -44,7 +44,7 @@ MAX_MERGED_STEPS: Final = 2_000
 """The number of steps at which `Stream.after` stops merging frames."""
 
 
-Saved: TypeAlias = tuple[int, int, int, bytes | None, int, bytes | None]
+type Saved = tuple[int, int, int, bytes | None, int, bytes | None]
 """A pickled frame: first and last position, simulated time, compressed batch, index in that batch, and outline."""
 
 

@@ -17,5 +17,5 @@ def decompress(content: bytes, limit: int) -> bytes:
     try:
         with gzip.GzipFile(fileobj=BytesIO(content)) as file:
             return file.read(limit + 1)
-    except (OSError, EOFError, zlib.error):
+    except OSError, EOFError, zlib.error:
         raise TextError(1, 1, Decoding.damaged_gzip(), Decoding.copy_again()) from None

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final, TypeVar
+from typing import Final
 
 from fastapi import Request
 from pydantic import BaseModel, ValidationError
@@ -18,10 +18,10 @@ from raft_core.script.words import MAX_BYTES
 MAX_BODY_BYTES: Final = max(6 * MAX_BYTES, 2 * MAX_TRACE)
 """The request size limit. JSON escaping can make a script six times as long, and a trace twice as long."""
 
-Body = TypeVar("Body", bound=BaseModel)
 
-
-async def parse_body(request: Request, model: type[Body], examples: str | None, largest: int = MAX_BODY_BYTES) -> Body:
+async def parse_body[Body: BaseModel](
+    request: Request, model: type[Body], examples: str | None, largest: int = MAX_BODY_BYTES
+) -> Body:
     """Read and validate a request's body. Raises RequestError, which shows the `examples` of valid bodies."""
     check_type(request)
     body = check_json_size(await read_body(request, largest))

@@ -90,7 +90,7 @@ async def run_duplex(
         done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
         for task in done:
             task.result()
-    except (WebSocketDisconnect, Stalled):
+    except WebSocketDisconnect, Stalled:
         return False
     except RuntimeError:
         # Starlette raises this, or a subclass, if another task has already found the connection closed.

@@ -6,7 +6,7 @@ from collections.abc import Awaitable, Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import asdict, replace
 from time import time
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from fastapi import APIRouter, Request
 from pydantic import BaseModel, ConfigDict, Field
@@ -30,8 +30,6 @@ from app.learning.practice.syllabus import syllabus_document
 from app.learning.practice.texts import PathTexts, PracticeErrors
 from raft_core.practice import MISCONCEPTIONS, TYPES, ProblemKey
 from raft_core.practice.catalogue import EARLIER_VERSIONS, VERSION
-
-T = TypeVar("T")
 
 REQUESTS_PER_MINUTE: Final = 3_000
 """The limit for one address. It lets 250 students behind it each fetch and answer a problem every ten seconds."""
@@ -253,7 +251,7 @@ async def _judge(practice: Practice, key: ProblemKey, body: PracticeSubmission, 
     return judged[-1].verdict | {"attempt": asdict(saved.signed(signer.key) if signer.signs_traces else saved)}
 
 
-async def _in_any_version(key: ProblemKey, job: Callable[[ProblemKey], Awaitable[T]]) -> T:
+async def _in_any_version[T](key: ProblemKey, job: Callable[[ProblemKey], Awaitable[T]]) -> T:
     """Run a job on the version of a problem that has the answers' digests. The page may predate an upgrade."""
     for version in EARLIER_VERSIONS:
         try:

@@ -7,7 +7,6 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from hashlib import sha256
 from http import HTTPStatus
-from typing import TypeVar
 
 import orjson
 from fastapi import APIRouter, Request, Response
@@ -22,8 +21,6 @@ from app.lab.routes.scenario_recording import RecordedScenario, record_scenario
 from app.lab.routes.scenario_texts import ScenarioTexts, resolve_links, step_texts
 from app.lab.routes.script_recordings import RecordingCache, RenderCache, compressed_response
 from app.learning.lessons.model import Lesson, Scenario, Step, is_private
-
-R = TypeVar("R", bound=Response)
 
 
 @dataclass(slots=True, frozen=True)
@@ -125,7 +122,7 @@ def scenario_pages_router(context: LabContext, find_reading: FindReading | None 
     return router
 
 
-def _keep_private(response: R, reading: ScenarioReading) -> R:
+def _keep_private[R: Response](response: R, reading: ScenarioReading) -> R:
     if reading.query or reading.shows_notes or reading.homework:
         response.headers["Cache-Control"] = "no-store"
     return response

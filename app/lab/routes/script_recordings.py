@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import gzip
 from collections.abc import Callable, Sequence
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 from fastapi import Request, Response
 
@@ -19,8 +19,6 @@ from raft_core.sim.timeline import MAIN
 
 COMPRESSION_LEVEL: Final = 6
 MAX_CACHED: Final = 200
-
-T = TypeVar("T")
 
 
 def record_script(script: str, words: Words) -> RenderedSession:
@@ -49,7 +47,7 @@ def record_sessions(sessions: Sequence[Session], words: Words, *, explains: bool
     return tell(Recording(sessions[0].timeline.scenario, strands, MAIN, "", "", words=words), explains=explains)
 
 
-class RenderCache(Generic[T]):
+class RenderCache[T]:
     """Values that are each rendered once, in a thread. Beyond `MAX_CACHED`, the oldest is evicted."""
 
     def __init__(self) -> None:

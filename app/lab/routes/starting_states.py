@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
-from typing import Annotated, Final, Self, TypeVar
+from typing import Annotated, Final, Self
 
 from fastapi import APIRouter, Request
 from pydantic import BaseModel, ConfigDict, Field, model_validator
@@ -22,8 +22,6 @@ from raft_core.script.start import format_scenario
 from raft_core.settings import Settings, changed
 from raft_core.sim.scenario import Scenario, ServerStart
 from raft_core.variant import find
-
-T = TypeVar("T")
 
 MAX_ENTRIES: Final = 40
 MAX_TERM: Final = 999
@@ -106,7 +104,7 @@ def starting_states_router(context: LabContext) -> APIRouter:
         has_script = not any(each.is_malformed for each in found)
         has_future = has_script and not any(each.breaks_logs for each in found)
 
-        async def search(job: Callable[[Sequence[ServerStart], int], T]) -> T:
+        async def search[T](job: Callable[[Sequence[ServerStart], int], T]) -> T:
             with jobs.admit(request) as address:
                 return await context.workers.for_visitor(address).submit(job, starts, size)
 

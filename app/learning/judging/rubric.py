@@ -28,7 +28,7 @@ KEYS: Final = (
 DAY_S: Final = 86_400
 MAX_POINTS: Final = 10_000
 END_OF_DAY: Final = time(23, 59, 59)
-UTC: Final = timezone.utc  # noqa: UP017 - autograders may run on Python 3.10
+UTC: Final = timezone.utc
 
 
 class RubricError(ValueError):

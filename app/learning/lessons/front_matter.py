@@ -126,7 +126,7 @@ def split(text: str, file: str) -> FrontMatter:
 class _Loader(yaml.SafeLoader):
     """A YAML loader that rejects aliases, since a few lines of them can expand enough to exhaust memory."""
 
-    def compose_node(self, parent: yaml.Node | None, index: int) -> yaml.Node | None:
+    def compose_node(self, parent: yaml.Node | None, index: yaml.Node | int | None) -> yaml.Node:
         if self.check_event(yaml.AliasEvent):
             mark = self.peek_event().start_mark  # type: ignore[no-untyped-call]
             raise yaml.MarkedYAMLError(problem="an alias; write the value out again", problem_mark=mark)

@@ -93,7 +93,8 @@ def _read_exercise(fields: dict[str, Any]) -> SavedExercise:
 
 def _read_attempt(fields: dict[str, Any]) -> SavedAttempt:
     answers = tuple(PartResponse(**each) for each in fields["answers"])
-    attempt = SavedAttempt(**fields | {"key": ProblemKey(**fields["key"]), "answers": answers})
+    fields = {**fields, "key": ProblemKey(**fields["key"]), "answers": answers}
+    attempt = SavedAttempt(**fields)
     key = attempt.key
     texts = attempt.scenario, attempt.previous, attempt.signature, key.type
     numbers = attempt.at_s, key.level, key.seed, key.version

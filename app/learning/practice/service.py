@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from copy import copy
 from dataclasses import replace
 from http import HTTPStatus
-from typing import Final, TypeVar, TypeVarTuple, Unpack
+from typing import Final
 
 from app.common.errors import RequestError, as_sentence
 from app.common.workers import Workers
@@ -29,9 +29,6 @@ from raft_core.practice import (
     for_challenge,
     with_topic,
 )
-
-T = TypeVar("T")
-Ts = TypeVarTuple("Ts")
 
 MAX_WORKERS: Final = 4
 MAX_PENDING: Final = 600
@@ -191,7 +188,7 @@ class Practice:
     def _is_public(self) -> bool:
         return self._workers.visitor is not None
 
-    async def _run(self, job: Callable[[Unpack[Ts]], T], *args: *Ts) -> T:
+    async def _run[*Ts, T](self, job: Callable[[*Ts], T], *args: *Ts) -> T:
         if self._pending[self._is_public] >= self._max_pending:
             raise _unavailable()
         self._pending[self._is_public] += 1

@@ -9,7 +9,7 @@ import re
 from collections.abc import AsyncIterator, Coroutine
 from functools import partial
 from time import monotonic
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from starlette.requests import HTTPConnection, Request
 from starlette.responses import JSONResponse, Response
@@ -33,8 +33,6 @@ from app.teaching.auth.tokens import INSTRUCTOR_COOKIE, read_cookie
 RETRY_S: Final = 0.1
 HANDOVER: Final = re.compile(r"/cluster/handover/(now|if-quiet)/([0-9]+)/(.+)")
 """The path with which a server asks for a resource's lease. It exists only on the port for other servers."""
-
-T = TypeVar("T")
 
 
 class RoutingApplication:
@@ -199,7 +197,7 @@ class RoutingApplication:
             raise NotHandledError
         return routing.merge_lists(routing.path_of(scope, self.member.settings.root_path), parts)
 
-    async def _while_alive(self, server: LiveServer, work: Coroutine[Any, Any, T]) -> T:
+    async def _while_alive[T](self, server: LiveServer, work: Coroutine[Any, Any, T]) -> T:
         """Return the result of `work`. Raises NoResponseError if the server's lease ends first, as it may be paused."""
         working, ended = asyncio.create_task(work), asyncio.create_task(self.member.wait_for_end(server))
         try:

@@ -303,7 +303,7 @@ class WebServer:
                     adopted_at = monotonic()
                     await self.adopt_orphans()
                     await asyncio.to_thread(self.delete_stale_checkpoints)
-            except (JournalError, NotHandledError):
+            except JournalError, NotHandledError:
                 pass  # The journal reports an unreachable database.
             except OSError as error:
                 self._log.error("cannot update the data folder", extra={"why": str(error)})

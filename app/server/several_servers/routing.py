@@ -99,6 +99,6 @@ def _field(body: bytes, name: str) -> str:
     """Return a string from a JSON body. An invalid body gives "", and is then refused by the route."""
     try:
         value = json.loads(body)[name]
-    except (ValueError, TypeError, KeyError, RecursionError):
+    except ValueError, TypeError, KeyError, RecursionError:
         return ""
     return value if isinstance(value, str) else ""

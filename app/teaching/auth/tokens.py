@@ -44,7 +44,7 @@ def unseal(token: str, scope: str, signer: Signer, now: float) -> Capability | N
         return None
     try:
         body = urlsafe_b64decode(packed)
-    except (ValueError, binascii.Error):
+    except ValueError, binascii.Error:
         return None
     if not signer.holds(TOKEN + body, signature):
         return None

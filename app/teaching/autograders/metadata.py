@@ -61,4 +61,4 @@ def write_results(results: Path, graded: Callable[[], dict[str, Any]]) -> None:
 
 
 def _time(text: str) -> int:
-    return int(datetime.fromisoformat(text.replace("Z", "+00:00")).timestamp())  # noqa: FURB162 - for Python 3.10
+    return int(datetime.fromisoformat(text.replace("Z", "+00:00")).timestamp())

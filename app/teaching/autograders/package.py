@@ -42,7 +42,7 @@ Goals and questions are the same for all students, and the answers of built-in l
 SETUP: Final = """#!/usr/bin/env bash
 # Nothing is installed: the autograder needs a Python of 3.10 or newer and its standard library.
 set -euo pipefail
-for python in python3 python3.14 python3.13 python3.12 python3.11 python3.10; do
+for python in python3 python3.15 python3.14 python3.13 python3.12 python3.11 python3.10; do
   if command -v "$python" > /dev/null && "$python" -c 'import sys; sys.exit(sys.version_info < (3, 10))'; then
     command -v "$python" > /autograder/source/python.txt
     exit 0

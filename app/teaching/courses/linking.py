@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import astuple, replace
-from typing import TypeVar
 
 from app.common.wire.course.base import PreviewedChange
 from app.common.wire.course.changes import Effect
@@ -24,7 +23,6 @@ from app.teaching.roster_files.people import Person, has_name, is_same_name
 from app.teaching.sessions.records import MemberIdentified
 from app.teaching.sessions.registry import RunningSession
 
-T = TypeVar("T")
 Links = Mapping[str, Student]
 """The student of each member. A student may be new, or have a new name."""
 
@@ -192,7 +190,7 @@ def _is_noted(owner: Ownership, student: Student) -> bool:
     )
 
 
-def _renamed(values: Mapping[str, T], names: Mapping[str, str]) -> dict[str, T]:
+def _renamed[T](values: Mapping[str, T], names: Mapping[str, str]) -> dict[str, T]:
     return {names.get(name, name): value for name, value in values.items()}
 
 

@@ -8,7 +8,6 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
-from typing import TypeVar
 
 from app.common.errors import RequestError
 from app.common.wire.course.changes import Effect
@@ -40,8 +39,6 @@ from app.teaching.courses.texts import CourseErrors
 from app.teaching.courses.versions import digest_of
 from app.teaching.grading.formats.telling import number
 from app.teaching.roster_files.people import Person, changed_identifiers, identifiers_of, merged
-
-T = TypeVar("T")
 
 
 @dataclass(slots=True, frozen=True)
@@ -179,7 +176,7 @@ class StudentMerger:
             return None
         return (await kind.grade(self.course, assignment, [student.id]))[student.id]
 
-    def _shared(self, values: dict[str, T]) -> dict[str, T]:
+    def _shared[T](self, values: dict[str, T]) -> dict[str, T]:
         """Give both entries the value of the kept one, or else that of the duplicate."""
         value = values.get(self.kept.id, values.get(self.duplicate.id))
         return values if value is None else {**values, self.kept.id: value, self.duplicate.id: value}

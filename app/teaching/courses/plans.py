@@ -53,7 +53,7 @@ def read_plans(folders: Iterable[Path]) -> list[CoursePlan]:
     for path in (path for folder in folders for path in sorted(folder.glob("plans/*.yaml"))):
         try:
             plans.append(CoursePlan.model_validate(yaml.safe_load(path.read_text(encoding="utf-8"))))
-        except (OSError, ValueError, yaml.YAMLError):
+        except OSError, ValueError, yaml.YAMLError:
             logger.exception("a plan cannot be read", extra={"path": str(path)})
     return plans
 
@@ -72,7 +72,7 @@ def expected_hours(assignment: PlannedAssignment, catalogue: Catalogue) -> float
     try:
         reading = sum(each["minutes"] for each in assigned_readings(kind, options, catalogue))
         return (reading + _minutes(kind, options, catalogue)) / 60 or None
-    except (LookupError, TypeError):
+    except LookupError, TypeError:
         # Creating the course says what is wrong with the options.
         return None
 

@@ -16,7 +16,7 @@ def check_time_zone(name: str | None) -> None:
         return
     try:
         ZoneInfo(name)
-    except (KeyError, ValueError, OSError):
+    except KeyError, ValueError, OSError:
         raise RequestError("bad_time_zone", CourseErrors.no_such_zone(name), where="time_zone", status=422) from None
 
 

@@ -11,7 +11,7 @@ from contextlib import contextmanager, suppress
 from hashlib import sha256
 from threading import Event, Thread
 from time import process_time
-from typing import Any, Final, NoReturn, TypeVar, TypeVarTuple, Unpack
+from typing import Any, Final, NoReturn
 
 from pydantic import ValidationError
 
@@ -30,8 +30,6 @@ from app.teaching.drafts.texts import DraftErrors, DraftProblems
 from app.teaching.drafts.writing import write_lesson
 from raft_core.script import ScriptError
 
-T = TypeVar("T")
-Ts = TypeVarTuple("Ts")
 Content = Draft | LessonFolder
 
 MAX_PROCESSOR_S: Final = 30.0
@@ -44,7 +42,7 @@ class _OutOfTime(BaseException):
     """The signal that a job has used up its time. It passes through the handlers for ordinary exceptions."""
 
 
-def run_job(job: Callable[[Unpack[Ts]], T], *args: *Ts) -> tuple[T | None, str]:
+def run_job[*Ts, T](job: Callable[[*Ts], T], *args: *Ts) -> tuple[T | None, str]:
     """Return a job's result, or None and a translatable reason. Call it in the main thread of a process."""
     try:
         with _time_limit(MAX_PROCESSOR_S):

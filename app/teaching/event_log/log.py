@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Callable, Iterable, Sequence
-from typing import Generic, TypeVar
 
 from app.common.errors import RequestError
 from app.common.texts import Errors
@@ -15,14 +14,13 @@ from app.teaching.event_log.records import AttemptDeleted, MemberForgotten, Tidi
 from app.teaching.event_log.state import EventSourced
 
 Edit = Callable[[Sequence[Record]], Iterable[Record]]
-R_contra = TypeVar("R_contra", bound=TimedRecord, contravariant=True)
 
 
-class EventLog(Generic[R_contra]):
+class EventLog[R: TimedRecord]:
     """Writes the stream of one state. Its coroutines raise RequestError if the journal cannot be written."""
 
     def __init__(
-        self, state: EventSourced, journal: Journal, clock: Callable[[], float], stream: StreamType[R_contra]
+        self, state: EventSourced, journal: Journal, clock: Callable[[], float], stream: StreamType[R]
     ) -> None:
         self._state = state
         self._stream = f"{stream.prefix}{state.id}"
@@ -38,11 +36,11 @@ class EventLog(Generic[R_contra]):
         for record in self._journal.read(self._stream):
             self._state.apply(record.kind, record.data)
 
-    def record(self, typed: R_contra) -> Record:
+    def record(self, typed: R) -> Record:
         """Create a record of this log, for `commit`."""
         return typed.stamped(self._stream, self._clock())
 
-    async def write(self, typed: R_contra) -> None:
+    async def write(self, typed: R) -> None:
         """Append a record, and apply it once it is durable."""
         await self.commit(self.record(typed))
 
@@ -56,7 +54,7 @@ class EventLog(Generic[R_contra]):
             if record.stream == self._stream:
                 self._state.apply(record.kind, record.data)
 
-    def note(self, typed: R_contra) -> None:
+    def note(self, typed: R) -> None:
         """Apply a record now and save it in the background. Use this for what can be recomputed from the rooms."""
         record = self.record(typed)
         self._state.apply(record.kind, record.data)

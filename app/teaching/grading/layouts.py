@@ -154,7 +154,7 @@ def _read_submitters(metadata: Source) -> dict[str, Students]:
     """Return the students in the metadata of a Gradescope export, by the folder of each submission."""
     try:
         document = yaml.safe_load(metadata.read(MAX_METADATA_BYTES))
-    except (SourceError, yaml.YAMLError):
+    except SourceError, yaml.YAMLError:
         return {}
     found = {}
     for submission, about in document.items() if isinstance(document, dict) else ():

@@ -171,7 +171,9 @@ class Submissions:
             results = [replace(each, signature=lecture.signature) for each in results]
             if choices.unsigned is None:
                 open_choices.append(_ask_about_unsigned(self.inventory.gradings, naming.key))
-        results = list(map(lecture.attribute, self.inventory.traces, _signed(results, lecture.assignments)))
+        results = list(
+            map(lecture.attribute, self.inventory.traces, _signed(results, lecture.assignments), strict=True)
+        )
         roster = naming.roster or lecture.namesakes
         owned = owners_of(self.inventory, results, roster, gradebook, is_export=True)
         naming = replace(naming, roster={**roster, **owned.people})

@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Final, Literal, TypeVar
+from typing import Final, Literal
 
 from app.learning.judging.results import Result
 from app.teaching.grading.choices import Choices, Layout
@@ -18,9 +18,6 @@ from app.teaching.grading.naming import PSEUDONYM
 from app.teaching.grading.sources import Source
 from app.teaching.grading.texts import Grades
 from app.teaching.roster_files.people import Person, called, name_words, plain
-
-T = TypeVar("T")
-K = TypeVar("K", bound=Hashable)
 
 KnownBy = Literal["platform", "participant", "place"]
 LAB_PREFIX: Final = "orbital-raft-"
@@ -321,7 +318,7 @@ def _submitters(file: _File, layout: Layout, *, is_loose: bool) -> list[Submitte
     return [Submitter(key, person, "platform") for key, person in file.entry.students]
 
 
-def _grouped(items: Iterable[T], key: Callable[[T], K]) -> dict[K, list[T]]:
+def _grouped[T, K: Hashable](items: Iterable[T], key: Callable[[T], K]) -> dict[K, list[T]]:
     groups: dict[K, list[T]] = {}
     for item in items:
         groups.setdefault(key(item), []).append(item)

@@ -6,14 +6,12 @@ import asyncio
 import json
 from collections.abc import Callable, Coroutine
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from app.learning.practice.documents import Document
 from app.learning.practice.jobs import JudgedPart, PartResponse
 from app.learning.practice.service import Practice
 from raft_core.practice import ProblemKey
-
-T = TypeVar("T")
 
 
 class CachedJudge:
@@ -46,7 +44,7 @@ class CachedJudge:
         self._jobs[json.dumps([digest, judged.response], sort_keys=True)] = self._jobs[name]
         return judged
 
-    async def _run_once(self, name: str, job: Callable[[], Coroutine[Any, Any, T]]) -> T:
+    async def _run_once[T](self, name: str, job: Callable[[], Coroutine[Any, Any, T]]) -> T:
         if name not in self._jobs:
             self._jobs[name] = asyncio.create_task(job(), name="problem of a lecture")
             self._jobs[name].add_done_callback(partial(self._evict_failed, name))

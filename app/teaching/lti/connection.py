@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 from dataclasses import asdict, dataclass, field
-from typing import Any, TypeVar, Unpack, assert_never, cast
+from typing import Any, Unpack, assert_never, cast
 
 from app.common.wire.lti import LinkWarning
 from app.storage import Journal
@@ -28,8 +28,6 @@ from app.teaching.lti.records import (
     Selection,
 )
 from app.teaching.sessions.resource_link import ResourceLink
-
-Fields = TypeVar("Fields", ConnectionFields, LinkFields)
 
 
 @dataclass(slots=True, frozen=True)
@@ -166,5 +164,5 @@ class Connection(EventSourced):
             setattr(link, name, value)
 
 
-def _changes(target: object, values: Fields) -> Fields:
+def _changes[Fields: (ConnectionFields, LinkFields)](target: object, values: Fields) -> Fields:
     return cast("Fields", {name: value for name, value in values.items() if getattr(target, name) != value})

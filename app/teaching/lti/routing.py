@@ -33,6 +33,6 @@ def link_of_request(path: str, body: bytes, tool: Tool, signer: Signer) -> Resou
         elif path.endswith("/lti/choose"):
             link_fields = verify_state(PICKER_PURPOSE, form.get("wish", ""), signer, time()).get("link")
             return ResourceLink(**link_fields) if link_fields is not None else None
-    except (LaunchError, ValueError, RecursionError):
+    except LaunchError, ValueError, RecursionError:
         pass
     return None

@@ -31,7 +31,7 @@ def public_jwk(pem: str) -> dict[str, Any]:
 
 def sign_jwt(claims: dict[str, Any], pem: str, key_id: str) -> str:
     """Return the claims as a signed JWT."""
-    return jwt.encode(claims, _load(pem), ALGORITHM, {"kid": key_id})
+    return jwt.encode(claims, jwt.Key.load(_load(pem), ALGORITHM), headers={"kid": key_id})
 
 
 @lru_cache(maxsize=4)

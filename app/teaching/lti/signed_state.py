@@ -28,8 +28,8 @@ def verify_state(purpose: str, token: str, signer: Signer, now: float) -> dict[s
         body = b""
     if len(token) > MAX_LENGTH or not token.isascii() or not signer.holds(_prefix(purpose) + body, signature):
         raise LaunchError("bad_state", Launches.bad_state())
-    document: dict[str, Any]
-    expires, document = json.loads(body)
+    signed: tuple[float, dict[str, Any]] = json.loads(body)
+    expires, document = signed
     if expires <= now:
         raise LaunchError("login_expired", Launches.login_expired())
     return document

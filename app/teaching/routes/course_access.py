@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from starlette.requests import HTTPConnection, Request
 from starlette.responses import Response
@@ -34,8 +34,6 @@ from app.teaching.sessions.state import SessionState
 
 KEY_HOLDER: Final = Staff("", "Instructor key", "owner", joined=True)
 """The staff member that represents the instructor key, which grants ownership of every course."""
-
-P = TypeVar("P", Staff, Student)
 
 
 def cookie_name(course: Course, role: type[Staff | Student]) -> str:
@@ -247,7 +245,7 @@ class CourseAccess:
         await enrolment.mark_joined(course, student)
         return student
 
-    def _by_cookie(self, connection: HTTPConnection, course: Course, role: type[P]) -> P | None:
+    def _by_cookie[P: (Staff, Student)](self, connection: HTTPConnection, course: Course, role: type[P]) -> P | None:
         person = tokens.holder(course, read_cookie(connection, cookie_name(course, role)), self._context.signer)
         return person if isinstance(person, role) else None
 

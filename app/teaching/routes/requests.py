@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Final, TypeVar
+from typing import Final
 
 from fastapi import Request
 from pydantic import BaseModel, ConfigDict, Field, ValidationError
@@ -46,9 +46,6 @@ class CodeRequest(Body):
     code: str = Field(max_length=200)
 
 
-B = TypeVar("B", bound=BaseModel)
-
-
 class Auth:
     """Body parsing and the check for the instructor key. Failures raise RequestError."""
 
@@ -59,7 +56,9 @@ class Auth:
         self._parsing = JobLimit(MAX_PARSING_JOBS)
         self.courses = CourseAccess(context)
 
-    async def body(self, request: Request, kind: type[B], largest: int = MAX_BODY_BYTES, too_large: str = "") -> B:
+    async def body[B: BaseModel](
+        self, request: Request, kind: type[B], largest: int = MAX_BODY_BYTES, too_large: str = ""
+    ) -> B:
         """Parse and validate the body. It must be same-origin JSON, which cross-site forms cannot send.
 
         `too_large` replaces the message for a body of more than `largest` bytes.
@@ -87,7 +86,7 @@ class Auth:
             raise RequestError("instructor_only", says, where="cookie", legal="POST /api/instructor", status=403)
 
 
-def _parse_body(kind: type[B], content: bytes) -> B:
+def _parse_body[B: BaseModel](kind: type[B], content: bytes) -> B:
     try:
         return kind.model_validate_json(content or b"{}")
     except ValidationError as error:

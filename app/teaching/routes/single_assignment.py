@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from base64 import b64encode
 from collections.abc import Awaitable, Callable, Iterator, Sequence
-from typing import Any, Final, Literal, TypeVar
+from typing import Any, Final, Literal
 
 from fastapi import APIRouter, Request
 from pydantic import Field
@@ -29,8 +29,6 @@ from app.teaching.routes.requests import MAX_TABLE_BYTES, NO_STORE, Auth, Body
 from app.teaching.sessions.registry import RunningSession
 from app.teaching.sessions.roster_documents import attempt_notes, deletion_requests, roster_document
 from app.teaching.sessions.state import SessionState
-
-S = TypeVar("S", bound=RunningSession)
 
 MAX_POINTS: Final = 10_000
 ENDINGS: Final = {
@@ -89,7 +87,7 @@ class IdentifyRequest(PreviewedChange):
     entry: str | None = Field(max_length=400)
 
 
-def roster_router(
+def roster_router[S: RunningSession](
     context: Context,
     prefix: str,
     managed: Callable[[Request, str], S],

@@ -7,7 +7,7 @@ import logging
 from abc import ABC, abstractmethod
 from collections.abc import Callable
 from contextlib import suppress
-from typing import ClassVar, Generic, Protocol, TypeVar
+from typing import ClassVar, Protocol
 
 from app.common.errors import RequestError
 from app.common.monitoring.logging_json import LOGGER
@@ -43,10 +43,7 @@ class RunningSession(RoomOwner, Protocol):
         """Close the connections of a member whose key version has changed."""
 
 
-S = TypeVar("S", bound=RunningSession)
-
-
-class Registry(ABC, Generic[S]):
+class Registry[S: RunningSession](ABC):
     """Sessions by ID, with their join codes, tokens, restoration and periodic cleanup."""
 
     KIND: ClassVar[str]

@@ -61,7 +61,7 @@ class Student(threading.Thread):
                 base_url=self.server.http, timeout=PATIENCE_S, cookies=self.told.cookies, verify=NO_CERTIFICATES
             ) as client:
                 self.take_part(client)
-        except (WebSocketException, OSError, EOFError, httpx.TransportError):
+        except WebSocketException, OSError, EOFError, httpx.TransportError:
             pass
         except BaseException as fault:  # noqa: BLE001 - reported by the test
             self.faults.append(fault)

@@ -118,7 +118,7 @@ class Learner(threading.Thread):
                 assert line.receive(PATIENCE_S)["type"] == "welcome"
                 for request in range(1, 10_000):
                     self.act(line, request)
-        except (WebSocketException, OSError, EOFError):
+        except WebSocketException, OSError, EOFError:
             pass
         except BaseException as fault:  # noqa: BLE001 - reported by the test
             self.faults.append(fault)

@@ -10,7 +10,7 @@ from functools import partial
 from operator import itemgetter
 from random import Random
 from time import monotonic
-from typing import Final, TypeAlias
+from typing import Final
 
 from app.cli.benchmarks.table import FigureRow
 from tools.bench.load.arrival import arrive
@@ -33,7 +33,7 @@ STALL_ASKS: Final = 1_000
 ANSWERING: Final = 30
 """The maximum number of concurrent answer requests."""
 
-Act: TypeAlias = tuple[float, Callable[[], None]]
+type Act = tuple[float, Callable[[], None]]
 """A monotonic time and the action to run then."""
 
 

@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from functools import partial
 from time import time
-from typing import Final, TypeVar
+from typing import Final
 
 from app.common.errors import RequestError
 from app.common.languages import Languages
@@ -41,7 +41,6 @@ PACK_FROM: Final = 50
 """A room with more records than this is compacted when it is restored."""
 DAY_S: Final = 86_400
 
-T = TypeVar("T")
 Version = tuple[Lesson, Scenario] | None
 """A scenario in one revision of its lesson; None for a room without a lesson."""
 
@@ -96,7 +95,7 @@ class RoomStore:
             room = self._open(identity, opened, versions[0])
         except JournalUnreachableError:
             raise
-        except (JournalError, ValueError, KeyError, TypeError):
+        except JournalError, ValueError, KeyError, TypeError:
             self._log.exception("cannot be opened", extra={"room": identity})
             says = Errors.room_unreadable()
             raise RequestError("room_damaged", says, where="room", legal=Legal.another_room(), status=410) from None
@@ -150,7 +149,7 @@ class RoomStore:
         if content is not None:
             await asyncio.to_thread(self._try, room, lambda: self._files.write(room.id, checkpoint.pack(content)))
 
-    def _try(self, room: Room, work: Callable[[], T]) -> T | None:
+    def _try[T](self, room: Room, work: Callable[[], T]) -> T | None:
         """Run a checkpoint operation, and log any failure. The journal has all data, so a failure only costs time."""
         try:
             return work()

@@ -102,11 +102,11 @@ class _Summary:
         answers = [point for point in self._points if point.state != SILENT]
         # Leading is no change for the first leader.
         is_first_leader = bool(answers) and answers[0].state == LEADS and answers[0] is self._points[0]
-        role = ((FOLLOWS, LEADERLESS), "was no longer the leader") if is_first_leader else ((LEADS,), "was the leader")
+        roles = (FOLLOWS, LEADERLESS) if is_first_leader else (LEADS,)
         for points, states, says in (
             (self._points, (SILENT,), "did not answer"),
             (answers, (LEADERLESS,), "knew no leader"),
-            (answers, *role),
+            (answers, roles, "was no longer the leader" if is_first_leader else "was the leader"),
         ):
             line = [(point, point.state in states) for point in points]
             if periods := find_periods(line, bool):

@@ -6,7 +6,7 @@ from collections.abc import Callable, Sequence
 from itertools import accumulate, dropwhile, groupby, pairwise
 from math import comb, sqrt
 from statistics import fmean, median
-from typing import Final, TypeAlias
+from typing import Final
 
 from app.lab.offline.metrics.points import Point
 
@@ -18,7 +18,7 @@ _MIN_DEVIATIONS: Final = 6
 _MIN_ODDS: Final = 1_000
 """The minimum odds against a run of scrapes without a commit happening by chance."""
 
-Line: TypeAlias = Sequence[tuple[Point, float]]
+type Line = Sequence[tuple[Point, float]]
 """Points in order of time, each with a value."""
 
 

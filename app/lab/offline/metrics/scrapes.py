@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import lru_cache
 from pathlib import PurePath
-from typing import Final, TypeAlias
+from typing import Final
 
 import orjson
 from prometheus_client.parser import text_string_to_metric_families
@@ -63,8 +63,8 @@ _LINE: Final = re.compile(
 )
 """A line with one of the metrics, or one that may be a date. Since Prometheus 3, the name may be among the labels."""
 
-_Labels: TypeAlias = tuple[tuple[str, str], ...]
-_Series: TypeAlias = tuple[str, _Labels]
+type _Labels = tuple[tuple[str, str], ...]
+type _Series = tuple[str, _Labels]
 """A metric's name and its labels."""
 
 
@@ -253,7 +253,7 @@ def _line_values(name: str, text: str, notes: list[str]) -> Iterator[tuple[_Seri
         try:
             series = _parse_series(found["series"])
             value, *stamps = map(float, found["numbers"].partition("#")[0].split())
-        except (ValueError, IndexError):
+        except ValueError, IndexError:
             if is_last:
                 break
             number = text.count("\n", 0, found.start()) + 1
@@ -291,5 +291,5 @@ def _query_values(name: str, text: str) -> Iterator[tuple[_Series, float, float]
                 yield from ((series, float(time_s), float(value)) for time_s, value in result["values"])
     except MetricsError:
         raise
-    except (ValueError, KeyError, TypeError, AttributeError):
+    except ValueError, KeyError, TypeError, AttributeError:
         raise MetricsError(f"{name} is not a complete response of Prometheus") from None

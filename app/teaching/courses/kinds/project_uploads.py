@@ -64,7 +64,7 @@ def read_upload(
         paths = (source or report.get("source", {})).items()
         files = {path.encode().decode(): code.encode() for path, code in sorted(paths)}
         digest = _digest(json.dumps(report["stages"], sort_keys=True).encode())
-    except (ValueError, KeyError, TypeError, AttributeError, RecursionError):
+    except ValueError, KeyError, TypeError, AttributeError, RecursionError:
         raise RequestError("bad_file", CourseErrors.not_a_report(), where="text", status=422) from None
     archive = _pack(files) if files else b""
     record = ProjectSubmitted(at=now, stages=reduced, report=digest, source=_digest(archive) if files else "")

@@ -5,7 +5,6 @@ from __future__ import annotations
 from abc import abstractmethod
 from collections.abc import Iterable
 from dataclasses import replace
-from typing import Generic, TypeVar
 
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
@@ -14,10 +13,8 @@ from app.teaching.courses.ownership import Ownership
 from app.teaching.roster_files.people import Person
 from app.teaching.sessions.registry import Registry, RunningSession
 
-S = TypeVar("S", bound=RunningSession)
 
-
-class SessionKind(Kind, Generic[S]):
+class SessionKind[S: RunningSession](Kind):
     """A kind whose `target` is a session with members. A student is admitted with their ID as the member's account.
 
     The session reads its settings from the assignment, through its `Ownership`.

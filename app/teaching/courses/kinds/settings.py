@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from pydantic import BaseModel, ValidationError
 
@@ -13,10 +13,8 @@ from app.learning.lessons import Catalogue, Lesson
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.texts import CourseErrors
 
-M = TypeVar("M", bound=BaseModel)
 
-
-def read_options(assignment: Assignment, model: type[M]) -> M:
+def read_options[M: BaseModel](assignment: Assignment, model: type[M]) -> M:
     """Parse an assignment's options."""
     _check_names(assignment.options, model.model_fields, "options")
     try:

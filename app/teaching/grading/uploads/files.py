@@ -91,6 +91,6 @@ class UploadedFiles:
                 return None
             path.parent.mkdir(parents=True, exist_ok=True)
             path.touch(exist_ok=False)
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return None
         return path

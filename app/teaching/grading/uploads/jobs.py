@@ -7,7 +7,7 @@ import pickle
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
-from typing import Annotated, Generic, TypeVar, cast
+from typing import Annotated, cast
 
 from pydantic import BaseModel, Field
 
@@ -30,8 +30,6 @@ from app.teaching.grading.uploads.overview import overview_of
 from app.teaching.grading.uploads.texts import UploadTexts
 from app.teaching.grading.work import grade_one, named_revisions
 from app.teaching.roster_files.people import Person
-
-T = TypeVar("T")
 
 
 class ChoicesQuery(BaseModel):
@@ -57,7 +55,7 @@ class ChoicesQuery(BaseModel):
 
 
 @dataclass(slots=True, frozen=True)
-class Packed(Generic[T]):
+class Packed[T]:
     """A pickled value. The server passes it between jobs without spending its own time on the contents."""
 
     content: bytes

@@ -9,7 +9,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from time import time
-from typing import Final, Literal, TypeVar, TypeVarTuple, Unpack
+from typing import Final, Literal
 
 from app.common.errors import RequestError
 from app.common.monitoring.logging_json import LOGGER
@@ -27,9 +27,6 @@ from app.teaching.grading.uploads import jobs
 from app.teaching.grading.uploads.files import UploadedFiles, delete_abandoned
 from app.teaching.grading.uploads.texts import UploadTexts
 from app.teaching.grading.work import MAX_BATCH_SIZE
-
-T = TypeVar("T")
-Ts = TypeVarTuple("Ts")
 
 FOLDER: Final = "uploads"
 KEEP_HOURS: Final = 2
@@ -109,7 +106,7 @@ class Uploads:
         if upload.state == "receiving":
             upload.state, upload.task = "grading", asyncio.create_task(self._grade(upload, path))
 
-    async def run(self, upload: TraceUpload, job: Callable[[jobs.Replayed, Unpack[Ts]], T], *args: *Ts) -> T:
+    async def run[*Ts, T](self, upload: TraceUpload, job: Callable[[jobs.Replayed, *Ts], T], *args: *Ts) -> T:
         """Run a job on the results of a graded upload."""
         if upload.replayed is None:
             raise RequestError("not_graded", UploadTexts.not_graded(), where="upload", status=409)
@@ -201,7 +198,7 @@ class Uploads:
                 return [jobs.Packed.of([Result(sources[0].name, "not_graded", reason)])]
         return [each for source in sources for each in await self._replay_batch(grader, [source])]
 
-    async def _submit(self, job: Callable[[Unpack[Ts]], T], *args: *Ts) -> T:
+    async def _submit[*Ts, T](self, job: Callable[[*Ts], T], *args: *Ts) -> T:
         """Run a job, and try it once more if the workers were busy."""
         try:
             return await self._workers.submit(job, *args)

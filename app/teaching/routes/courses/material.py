@@ -7,7 +7,7 @@ import binascii
 from base64 import b64decode, b64encode
 from collections.abc import Callable
 from functools import partial
-from typing import Final, TypeVar
+from typing import Final
 from weakref import WeakValueDictionary
 
 from fastapi import APIRouter, Request
@@ -30,8 +30,6 @@ from app.teaching.drafts.preview import play_steps
 from app.teaching.drafts.texts import DraftErrors
 from app.teaching.routes.courses.auth import CourseAuth, respond
 
-T = TypeVar("T")
-
 MAX_BODY_BYTES: Final = 3 * wire.MAX_ARCHIVE_BYTES
 """The request size limit, which leaves room for base64 and for JSON's escapes."""
 BLANK: Final = wire.Draft(
@@ -46,12 +44,12 @@ class _JobRunner:
         self._workers = context.workers
         self._locks: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
 
-    async def attempt(self, course: Course, job: Callable[[], T]) -> tuple[T | None, str]:
+    async def attempt[T](self, course: Course, job: Callable[[], T]) -> tuple[T | None, str]:
         """Return a job's result, or None and the reason."""
         async with self._locks.setdefault(course.id, asyncio.Lock()):
             return await self._workers.submit(jobs.run_job, job)
 
-    async def run(self, course: Course, job: Callable[[], T]) -> T:
+    async def run[T](self, course: Course, job: Callable[[], T]) -> T:
         """Return a job's result. Raises RequestError if it fails."""
         result, reason = await self.attempt(course, job)
         if result is None:

@@ -96,7 +96,7 @@ def test_full_class_is_judged_once_for_each_distinct_response(make_settings, kno
     async def scenario():
         lecture = await Lecture().begin(make_settings(), 250)
         responses = [right] * 60 + [mistaken] * 90 + [other] * 100
-        await asyncio.gather(*map(lecture.answer, lecture.students, responses))
+        await asyncio.gather(*map(lecture.answer, lecture.students, responses, strict=True))
         await actions.reveal(lecture.session, lecture.question, True)
         assert await lecture.counts() == [("correct", 60), (misconception.name, 90), ("other", 100)]
         documents = await asyncio.gather(*map(lecture.document, lecture.students))

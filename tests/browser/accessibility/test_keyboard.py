@@ -149,7 +149,7 @@ def test_everything_on_the_stage_and_in_the_logs_has_a_name(visitor: Visitor) ->
     cells = [each.get_attribute("aria-label") for each in visitor.lab.logs.get_by_role("gridcell").all()]
     assert "index 2, term 1, x = 1, applied" in cells
     assert "index 2, term 1, x = 1, stored, committed in fact" in cells
-    assert any(re.fullmatch(r"snapshot of indices 1 to 2, last term 1 \(.*1\W2.*\)", cell) for cell in cells)
+    assert any(re.fullmatch(r"snapshot of indices 1 to 2, last term 1: .*1\W2.*", cell) for cell in cells)
 
 
 def test_the_cluster_description_is_shown_and_announced(visitor: Visitor) -> None:

@@ -372,9 +372,9 @@ function updateSnapshot(parts, props) {
     index: snapshot.index,
     term: snapshot.term,
   });
-  // As in a cell, the label contains the visible text.
+  // As in a cell, the label contains the visible text. In parentheses, it would not count for WCAG's Label in Name.
   const visible = parts.snap.textContent?.trim();
-  setAttribute(parts.snap, "aria-label", visible ? `${meaning} (${visible})` : meaning);
+  setAttribute(parts.snap, "aria-label", visible ? `${meaning}: ${visible}` : meaning);
   setAttribute(parts.snap, "aria-colindex", String(2 + (props.columns.voters ?? 0)));
 }
 

@@ -119,6 +119,8 @@ export function foldLesson(folded = !document.body.dataset.fold) {
  * @param {EventTarget|null} target
  */
 export function isTyping(target) {
+  // A field in a dialog that has just closed keeps the focus until the browser next draws.
+  if (target instanceof Element && target.closest("dialog:not([open])")) return false;
   if (target instanceof HTMLInputElement) return !["radio", "checkbox", "range", "button"].includes(target.type);
   return target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement ||
     (target instanceof HTMLElement && target.isContentEditable);

@@ -152,6 +152,21 @@ def test_everything_on_the_stage_and_in_the_logs_has_a_name(visitor: Visitor) ->
     assert any(re.fullmatch(r"snapshot of indices 1 to 2, last term 1: .*1\W2.*", cell) for cell in cells)
 
 
+def test_a_shortcut_works_before_the_closed_palette_has_lost_the_focus(visitor: Visitor) -> None:
+    visitor.enter(ELECTION)
+    visitor.press("Control+k")
+    field = visitor.page.get_by_role("combobox", name="Command palette")
+    field.fill("crash S3")
+    # The browser takes the focus from a hidden field only when it next draws.
+    field.evaluate("""() => {
+      for (const key of [{ key: "Enter" }, { key: "k", ctrlKey: true }]) {
+        document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { ...key, bubbles: true }));
+      }
+    }""")
+    expect(field).to_be_visible()
+    expect(field).to_have_value("")
+
+
 def test_the_cluster_description_is_shown_and_announced(visitor: Visitor) -> None:
     visitor.enter(TROUBLE)
     visitor.lab.view("Describe the cluster")

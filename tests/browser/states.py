@@ -376,7 +376,7 @@ def set_up(visitor: Visitor) -> None:
 
 
 def question(visitor: Visitor) -> None:
-    # `#anew` discards saved progress.
+    # The fragment `#anew` discards saved progress.
     visitor.go(f"{SCENARIO}#anew")
     visitor.lab.ready()
     expect(visitor.lab.lesson.get_by_text("Predict before you see it")).to_be_visible()

@@ -1,4 +1,4 @@
-"""The image that the Dockerfile builds, in use. `make try-image` runs this file.
+"""Tests of the image that the Dockerfile builds. `make try-image` runs this file.
 
 Buildah builds and runs it in a chroot, so it needs root, but no container engine and no registry of images. Debian 12
 with conda-forge's Python stands in for the base image.

@@ -64,7 +64,7 @@ async def link_members(
 async def identify_member(
     session: RunningSession, gradebook: Gradebook, member: str, key: str | None, request: PreviewedChange, by: str
 ) -> None:
-    """Count a member's work for the person with this key, or with None for whoever has their name."""
+    """Credit a member's work to the person with this key. If the key is None, match them by name."""
     owner = ownership_of(session.state)
     roster, assignment = owner.roster, owner.assignment
     previous = roster.members[member].entry

@@ -117,7 +117,7 @@ let clicked = null;
  * @param {KeyboardEvent} event
  */
 function belongsToControl(event) {
-  // A control that was just disabled, such as a locked answer, or hidden keeps the focus until the browser next draws.
+  // A control that was just disabled or hidden, such as a locked answer, keeps the focus until the browser next draws.
   if (!(event.target instanceof Element) || event.target.matches(":disabled, dialog:not([open]) *")) return false;
   if (event.key === " " && event.target === clicked && event.target instanceof HTMLButtonElement) {
     event.target.blur();

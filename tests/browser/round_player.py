@@ -17,6 +17,18 @@ ROUNDS = built_in_lessons().lesson(LESSON).scenarios
 BY_LENGTH = "+".join(["refuse", "vote", "vote"] * 3)
 """The usual mistake in the round `whose-log`: only a shorter log is refused."""
 IS_DONE = "(button) => button.matches('.done') || !button.checkVisibility()"
+TEXTS_UNDER = """(mark) => {
+  const [{ left, right, top, bottom }, range] = [mark.getBoundingClientRect(), new Range()];
+  const texts = document.createTreeWalker(mark.parentElement, NodeFilter.SHOW_TEXT);
+  const isUnder = (line) => line.right > left && line.left < right && line.bottom > top && line.top < bottom;
+  const found = [];
+  while (texts.nextNode()) {
+    const { data, parentElement } = texts.currentNode;
+    range.selectNodeContents(texts.currentNode);
+    if (data.trim() && !parentElement.closest(".vh") && [...range.getClientRects()].some(isUnder)) found.push(data);
+  }
+  return found;
+}"""
 MAX_TABS = 80
 SPEEDS = 8
 
@@ -106,6 +118,9 @@ class RoundPlayer:
         verdict = self.repair.verdict(rule)
         self.see(verdict.decision)
         expect(self.panel.locator(".marked")).to_have_attribute("data-blank", verdict.blank)
+        # The check of legibility misses this if the panel has scrolled past the mark.
+        covered = self.panel.locator(".rule-mark").evaluate(TEXTS_UNDER)
+        assert not covered, f"the mark covers {covered}"
         if self.page.locator('html[data-window~="dense"]').count():
             expect(self.panel.locator(".current-move")).to_be_in_viewport(ratio=1)
         if not self.panel.locator(".predict.wrong").count():

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Mapping
 from typing import Any, Final
 
@@ -13,6 +14,7 @@ from app.lab.live.repair_tests import RepairTests, annotated, survived_attacks, 
 from app.lab.live.visited_steps import VisitedSteps
 from app.learning.explain.evidence import evidence, refusal_evidence
 from app.learning.lessons import AnswerRefused, Answers, Changes, Lesson, Progress, Question, Scenario
+from app.learning.lessons.acts import StepAction
 from app.learning.lessons.answers import Answer, deciding_condition
 from app.learning.lessons.conditions import operand
 from app.learning.lessons.designing import WHO, Plan, plan_of, rest_of
@@ -27,7 +29,7 @@ from app.learning.lessons.judging import Asked
 from app.learning.lessons.marks import LEARNER
 from app.learning.lessons.questions.repair import Repair
 from app.learning.lessons.questions.repair_answer import rule_of
-from app.learning.lessons.unexpected import is_harmless, unexpected_records
+from app.learning.lessons.unexpected import is_harmless, last_action, unexpected_records
 from raft_core.script import View
 from raft_core.session import Session
 from raft_core.sim.timeline import Branch, Recorded
@@ -158,6 +160,21 @@ class Guide:
         """Return the learner's interventions on a branch that the lesson did not ask for."""
         began, records = self._progress[branch.id].began, self._session.timeline.recorded(branch)
         return unexpected_records(self.scenario, began, records, lambda position: self._leader_at(branch, position))
+
+    def last_action(self, branch: Branch) -> tuple[StepAction, Recorded] | None:
+        """Return the action that a branch's last intervention has completed, with that intervention.
+
+        Return None if the action can't be playing any more, because the figure of its step has ended playback.
+        """
+        progress, records = self._progress[branch.id], list(self._session.timeline.recorded(branch))
+        latest = bisect_left(progress.began, records[-1].position) - 1 if records else -1
+        # An action's first lines may have completed its step.
+        for at in range(min(latest, len(self.scenario.steps) - 1), max(latest - 2, -1), -1):
+            own = (each for each in records if each.position > progress.began[at])
+            if act := last_action(self.scenario.steps[at], own, lambda position: self._leader_at(branch, position)):
+                is_ended = at in progress.figures and progress.figures[at].position > records[-1].position
+                return None if is_ended and act.for_us is None else (act, records[-1])
+        return None
 
     def _leader_at(self, branch: Branch, position: int) -> str:
         key = branch.id, position

@@ -20,7 +20,7 @@ from app.learning.lessons.model import InTurns
 from raft_core.script import RunUntil, View, parse_directive
 from raft_core.script.predicate.outlook import is_idle
 from raft_core.sim.intervention import Intervention
-from raft_core.sim.timeline import Branch
+from raft_core.sim.timeline import Branch, Recorded
 
 CONDITION_TIMEOUT_US: Final = 20_000_000
 """The timeout for an action's condition, scaled by the lesson step's pace. The built-in lessons need at most 12 s."""
@@ -69,22 +69,50 @@ def read_plan(moves: Sequence[tuple[int, str]]) -> Plan:
     return [(time_us, cast("Intervention", parse_directive(line))) for time_us, line in moves]
 
 
-def moment_of(room: Room, act: StepAction) -> StopPoint | None:
-    """Return the point at which playback stops after an action, or None if it keeps running."""
+def moment_of(room: Room, act: StepAction, after: Recorded | None = None) -> StopPoint | None:
+    """Return the point at which playback stops after an action, or None if it keeps running.
+
+    The playback starts now, or else `after` the action's last line.
+    """
     branch = room.branch
+    position, time_us = (after.position, after.time_us) if after else (branch.last_position, branch.now_us)
     if act.for_us is not None:
-        return StopPoint(time_us=branch.now_us + act.for_us)
+        return StopPoint(time_us=time_us + act.for_us)
     if not act.until:
         return None
     try:
-        until = predicate(line_now(room, branch, branch.last_position, act.until), {})
+        until = predicate(line_now(room, branch, position, act.until), {})
     except ScriptError as error:
         raise RequestError("bad_act", as_sentence(error.says), where="text", legal=error.legal) from None
     # Playback evaluates the condition after every step and cannot wait for a trial, so only authors may ask for one.
     steps = room.guide.scenario.steps if room.guide is not None else ()
     if list_trials(until) and not any(act.until == own.until for step in steps for own in step.acts):
         raise RequestError("bad_act", Errors.unexpected(act.until), where="text", legal=RunUntil(until).directive)
-    return StopPoint(until.holds, branch.now_us + round(CONDITION_TIMEOUT_US * _pace(room, branch)))
+    return StopPoint(until.holds, time_us + round(CONDITION_TIMEOUT_US * _pace(room, branch)))
+
+
+def resume_action(room: Room) -> None:
+    """Give a replayed room the stopping point of the action that its run was in the middle of. It stays paused."""
+    guide, branch, session = room.guide, room.branch, room.session
+    if guide is None or (found := guide.last_action(branch)) is None:
+        return
+    act, line = found
+    try:
+        moment = moment_of(room, act, line)
+    except RequestError:
+        return
+    if moment is None or moment.has_come(session, branch):
+        return
+    # The condition may have held and ended the action, before the learner let more time pass.
+    world = None
+    for position in range(line.position, branch.last_position) if moment.holds else ():
+        world = session.timeline.world(branch, position, world)
+        if moment.holds and moment.holds(View(world, session.checks(branch))):
+            return
+    if guide.held(branch) is None:
+        room.clock.moment = moment
+    else:
+        room.clock.play_until(moment)
 
 
 def play_turn(room: Room) -> None:

@@ -23,6 +23,7 @@ from app.common.texts import Errors, Legal, Pages, Parts
 from app.common.wire.server import FailedTest
 from app.common.workers import Workers
 from app.lab.live.directives import run_directive
+from app.lab.live.lesson_actions import resume_action
 from app.lab.live.recording import is_signed
 from app.lab.live.replay import best_version_of, read, replay, verified
 from app.lab.live.room import SLICE_S, Room
@@ -155,6 +156,7 @@ def _resumed(room: Room) -> Room:
         says = Errors.lesson_has_changed()
         raise RequestError("not_resumable", says, where="trace", legal=Legal.lesson_from_start(), status=409)
     room.replay = None
+    resume_action(room)
     return room
 
 

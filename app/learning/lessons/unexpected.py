@@ -14,7 +14,7 @@ from functools import lru_cache
 from itertools import islice
 from typing import Final
 
-from app.learning.lessons.acts import LEAD, read_act
+from app.learning.lessons.acts import LEAD, NO_OP_RULES, StepAction, read_act
 from app.learning.lessons.designing import WHO
 from app.learning.lessons.error import ScriptError
 from app.learning.lessons.model import Scenario, Step
@@ -64,6 +64,21 @@ def unexpected_records(
         elif current.acts and not current.solution and not _is_on_the_way(directive, current, expected):
             found.append(record)
     return found
+
+
+def last_action(step: Step, records: Iterable[Recorded], leader_at: Callable[[int], str]) -> StepAction | None:
+    """Return the action that the last of a step's interventions has completed, or None."""
+    lines = [(act, at, line) for act in step.acts for at, line in enumerate(act.lines)]
+    done, found = 0, None
+    for record in islice(records, MAX_RECORDS):
+        # Several actions of a step may have the same line, so they are matched in order.
+        found = next((index for index in range(done, len(lines)) if _matches(lines[index][2], record, leader_at)), None)
+        done = done if found is None else found + 1
+    if found is None:
+        return None
+    act, at, _ = lines[found]
+    # An action leaves out a line that would change nothing.
+    return act if all(line.startswith((LEAD, *NO_OP_RULES)) for line in act.lines[at + 1 :]) else None
 
 
 def is_harmless(directive: str) -> bool:

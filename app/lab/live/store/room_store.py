@@ -20,6 +20,7 @@ from app.common.settings import Settings
 from app.common.texts import Errors, Legal
 from app.common.wire.server import Replay, Standing
 from app.common.workers import Workers
+from app.lab.live.lesson_actions import resume_action
 from app.lab.live.read_only import set_read_only
 from app.lab.live.room import Room
 from app.lab.live.store import checkpoint
@@ -120,6 +121,7 @@ class RoomStore:
         room.log = RoomLog(self.journal, identity, rebuilding.digests, NotesOffset().next(notes))
         life = room.generations.now
         room.log.note(RoomRestored(life=life.name, began_at=life.began_at))
+        resume_action(room)
         return room
 
     async def _replay(

@@ -192,6 +192,13 @@ export function recall(lab, step, acts) {
   if (done === 0) return;
   for (const { id, from, to } of found) lab.done.set(id, { branch: playhead.branch, from, to });
   uiState.acted = new Set([...uiState.acted, ...acts.slice(0, done).map(({ id }) => id)]);
+  const [{ id, text }, { branch }] = [acts[done - 1], playhead];
+  const last = found.at(-1);
+  const isLatest = (lastIntervention(store, branch) ?? 0) <= ended;
+  if (!uiState.rests || !isLatest || last?.id !== id || !/\bplay\b/.test(text)) return;
+  // The room hasn't reached the action's stopping point, so the next action must wait.
+  lab.done.set(id, { branch, from: last.from });
+  if (!uiState.pace.playing && !openQuestion(uiState, branch)) uiState.paused = { id, branch };
 }
 
 /**

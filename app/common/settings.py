@@ -117,7 +117,10 @@ class Settings(BaseModel):
         120, ge=1, le=100_000, description="minutes without viewers after which a room is unloaded from memory"
     )
     keep_days: int = Field(
-        60, ge=1, le=36_500, description="days without activity before a room outside lectures and homework is deleted"
+        60,
+        ge=1,
+        le=36_500,
+        description="days without activity before a room outside lectures and homework, or copied progress, is deleted",
     )
     stall_seconds: float = Field(
         5.0, gt=0, le=600, description="seconds after which a viewer that receives no frames is disconnected"

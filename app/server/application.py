@@ -36,6 +36,7 @@ from app.lab.routes.lesson_endings import lesson_endings_router
 from app.lab.routes.log_imports import imports_router
 from app.lab.routes.pages import add_error_handlers, pages_router
 from app.lab.routes.practice import practice_pages_router, practice_router
+from app.lab.routes.progress_copy import progress_copy_router
 from app.lab.routes.public_turns import PublicTurns
 from app.lab.routes.recordings import recordings_router
 from app.lab.routes.reference import reference_router
@@ -43,6 +44,7 @@ from app.lab.routes.room_socket import socket_router
 from app.lab.routes.saved_work import saved_work_router
 from app.lab.routes.scenario_pages import scenario_pages_router
 from app.lab.routes.starting_states import starting_states_router
+from app.lab.saving.progress_copies import ProgressCopies
 from app.learning.lessons import Library
 from app.learning.lessons.history import packaged_files
 from app.learning.practice.service import Practice
@@ -219,6 +221,7 @@ async def housekeeping(context: Context) -> AsyncIterator[None]:
     loops: list[Callable[[], Awaitable[None]]] = [
         context.rooms.sweep_forever,
         context.rooms.save_forever,
+        ProgressCopies(context.journal, context.settings).tidy_forever,
         context.lectures.tidy_forever,
         context.homework.tidy_forever,
         context.courses.tick_forever,
@@ -249,6 +252,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield reading_router(context)
     yield downloads_router(context)
     yield saved_work_router(context)
+    yield progress_copy_router(context)
     yield imports_router(context)
     yield recordings_router(context)
     yield practice_router(context)

@@ -35,6 +35,7 @@ IN_NO_FOLDER = {
     "course erased": IN_MEMORY,
     "course login_erased": IN_MEMORY,
     "course deletion_allowed": "No release has it yet.",
+    "progress copied": "No release has it yet.",
     "class listed": REPLACED,
     "homework listed": REPLACED,
     "homework serviced": BEFORE_COURSES,

@@ -1,94 +1,94 @@
-// Saved progress: the best results of all runs, and the run to resume.
+// Saved progress: the server's results, and the run to resume.
 
 import assert from "node:assert/strict";
 import { beforeIntervention } from "../../static/js/views/lesson/goals.js";
 import {
   completion,
   isUnderWay,
-  mergeProgress,
   missedQuestions,
   progressIn,
   underWay,
+  withPlace,
+  withResults,
+  withReview,
 } from "../../static/js/room/progress.js";
-import { answered } from "../../static/js/lab/save_progress.js";
+import { reviewOf } from "../../static/js/lab/save_progress.js";
 
-/** @import { Goal, Question } from "../../static/js/generated/frames.js" */
-/** @import { Answered, Taken } from "../../static/js/room/progress.js" */
+/** @import { Question } from "../../static/js/generated/frames.js" */
+/** @import { SavedScenario } from "../../static/js/generated/saved_work.js" */
+/** @import { Answered, Place, Taken } from "../../static/js/room/progress.js" */
 
 const SEAT = { room: "r", key: "k" };
+
 /**
- * @param {...string} met
- * @returns {Goal[]}
+ * Return a scenario's progress after a run has come to a place.
+ * @param {Taken|undefined} before
+ * @param {Partial<Place>} [place]
  */
-const goals = (...met) =>
-  ["a", "b", "c"].map((id) => ({
-    id,
-    title: id,
-    required: true,
-    met: met.includes(id),
-    partial: null,
-    met_at_position: null,
-    met_at_us: null,
-    lost: false,
-  }));
-/** @param {Partial<Parameters<typeof mergeProgress>[1]>} [own] */
-const now = (own = {}) => ({
-  all: goals(),
-  step: 0,
-  steps: 4,
-  points: 0,
-  of: 10,
-  questions: {},
-  at_ms: 1,
-  seat: SEAT,
+function played(before, place) {
+  const progress = {
+    ...progressIn(null),
+    scenarios: /** @type {Record<string, Taken>} */ (before ? { a: before } : {}),
+  };
+  return withPlace(progress, "a", { step: 0, steps: 4, at_ms: 1, seat: SEAT, ...place }).scenarios.a;
+}
+
+/**
+ * Return the server's results, with these for the questions.
+ * @param {Answered["result"][]} results
+ * @param {Partial<SavedScenario>} [own]
+ * @returns {SavedScenario}
+ */
+const judged = (results, own) => ({
+  ...{ id: "a", title: "A", points: 3, possible: 10, trace: 0, is_signed: true, step: 4, steps: 4, is_finished: true },
+  ...{ met: ["a"], goals: 3, missed_goals: [], problem: null },
+  questions: Object.fromEntries(
+    results.map((result, step) => [`q${step}`, { result, step, lost: 1, prompt: "?", answer: "", feedback: "" }]),
+  ),
   ...own,
 });
 
-Deno.test("met goals stay met, and the best score is kept", () => {
-  const first = mergeProgress(undefined, now({ all: goals("a", "b"), points: 7, step: 2 }));
-  const second = mergeProgress(first, now({ all: goals("c"), points: 3, step: 1 }));
-  assert.deepEqual(second.met, ["a", "b", "c"]);
-  assert.deepEqual([second.points, second.of, second.step], [7, 10, 1]);
+Deno.test("the server's results replace the stored ones, and leave the run to resume", () => {
+  const first = withResults(played(undefined, { step: 2 }), judged([], { points: 7, met: ["a", "gone"] }), "other");
+  const second = withResults(first, judged([], { possible: 12, is_finished: false }), "other");
+  assert.deepEqual([second.met, second.points, second.of, second.step, second.seat], [["a"], 3, 12, 2, SEAT]);
 });
 
-Deno.test("removed goals and scores with a different maximum are discarded", () => {
-  const old = mergeProgress(
-    undefined,
-    now({ all: [{ ...goals("a")[0], id: "gone" }, ...goals("a")], points: 9, of: 12 }),
-  );
-  const fresh = mergeProgress({ ...old, met: ["gone", "a"] }, now({ points: 2 }));
-  assert.deepEqual(fresh.met, ["a"]);
-  assert.equal(fresh.points, 2);
+Deno.test("work from a file resumes its best run, unless that is finished", () => {
+  const halfway = withResults(undefined, judged([], { step: 2, is_finished: false }), "best");
+  assert.deepEqual([halfway.step, halfway.seat, isUnderWay(halfway)], [2, { room: "best", key: "" }, true]);
+  const over = withResults(undefined, judged([]), "best");
+  assert.deepEqual([over.done, isUnderWay(over)], [true, false]);
 });
 
 Deno.test("a finished scenario stays finished when it is repeated", () => {
-  const done = mergeProgress(undefined, now({ step: 4, seat: null }));
+  const done = played(undefined, { step: 4, seat: null });
   assert.equal(done.done, true);
   assert.equal(isUnderWay(done), false);
-  const again = mergeProgress(done, now({ step: 1 }));
+  const again = played(done, { step: 1 });
   assert.equal(again.done, true);
   assert.equal(isUnderWay(again), true);
 });
 
 Deno.test("a run is in progress only once something has been achieved", () => {
-  assert.equal(isUnderWay(mergeProgress(undefined, now())), false);
-  assert.equal(isUnderWay(mergeProgress(undefined, now({ all: goals("a") }))), true);
-  assert.equal(isUnderWay(mergeProgress(undefined, now({ step: 1, seat: null }))), false);
+  assert.equal(isUnderWay(played(undefined)), false);
+  assert.equal(isUnderWay(played(undefined, { isBegun: true })), true);
+  assert.equal(isUnderWay(played(undefined, { step: 1, seat: null })), false);
   assert.equal(isUnderWay(undefined), false);
 });
 
 Deno.test("the scenario to resume is the last one opened, or else the latest unfinished one", () => {
-  const going = (/** @type {number} */ at_ms) => mergeProgress(undefined, now({ step: 1, at_ms }));
-  const over = mergeProgress(undefined, now({ step: 4, seat: null }));
+  const going = (/** @type {number} */ at_ms) => played(undefined, { step: 1, at_ms });
+  const over = played(undefined, { step: 4, seat: null });
   assert.equal(underWay({ last: "x/a", scenarios: { "x/a": going(1), "x/b": going(2) } }), "x/a");
   assert.equal(underWay({ last: "x/c", scenarios: { "x/a": going(1), "x/b": going(2), "x/c": over } }), "x/b");
-  const again = mergeProgress(over, now({ step: 3, at_ms: 3 }));
+  const again = played(over, { step: 3, at_ms: 3 });
   assert.equal(underWay({ last: "x/c", scenarios: { "x/a": going(1), "x/c": again } }), "x/a");
   assert.equal(underWay({ last: null, scenarios: {} }), null);
 });
 
 Deno.test("invalid saved progress is ignored", () => {
-  const one = mergeProgress(undefined, now({ step: 1 }));
+  const one = played(undefined, { step: 1 });
   const text = JSON.stringify({
     version: 1,
     last: "x/a",
@@ -133,15 +133,7 @@ Deno.test("a missed goal links to the position before the intervention that caus
  * @param {Taken|undefined} before
  * @param {...Answered["result"]} results
  */
-const finished = (before, ...results) =>
-  mergeProgress(
-    before,
-    now({
-      step: 4,
-      seat: null,
-      questions: Object.fromEntries(results.map((result, step) => [`q${step}`, { result, step }])),
-    }),
-  );
+const finished = (before, ...results) => withResults(played(before, { step: 4, seat: null }), judged(results), "r");
 /**
  * Return progress as it is read back from storage.
  * @param {unknown} one
@@ -154,21 +146,26 @@ Deno.test("a scenario is only seen until every question has an answer and the ch
   const skipping = finished(undefined, "skipped", "unanswered", "wrong");
   assert.deepEqual(completion(stored(skipping), "x/a", true), { state: "seen", skipped: 2, needsChallenge: true });
   assert.equal(completion(stored(skipping, ["x/a"]), "x/a", true).state, "seen");
-  const replayed = finished(skipping, "right", "wrong", "skipped");
+  const replayed = finished(skipping, "late", "right", "wrong");
   assert.deepEqual(completion(stored(replayed), "x/a", true), { state: "seen", skipped: 0, needsChallenge: true });
   assert.equal(completion(stored(replayed, ["x/a"]), "x/a", true).state, "done");
   assert.equal(completion(stored(replayed), "x/a", false).state, "done");
   assert.equal(completion(stored(undefined, ["x/a"]), "x/a", true).state, "open");
 });
 
-Deno.test("a question stays missed until it is answered rightly, and one that is still to come is not missed", () => {
-  const first = finished(undefined, "wrong", "skipped", "right");
-  assert.deepEqual(missedQuestions(first).map(({ step }) => step), [0, 1]);
-  assert.deepEqual(missedQuestions(finished(first, "right", "unanswered", "wrong")), [{ result: "skipped", step: 1 }]);
-  assert.deepEqual(
-    missedQuestions(mergeProgress(undefined, now({ questions: { q: { result: "unanswered", step: 2 } } }))),
-    [],
-  );
+Deno.test("a question that has lost its points is missed, and one that is still to come is not", () => {
+  const first = finished(undefined, "wrong", "skipped", "right", "late", "answered", "unanswered");
+  assert.deepEqual(missedQuestions(first).map(({ step }) => step), [0, 1, 3, 4, 5]);
+  const open = judged(["answered", "unanswered"], { is_finished: false });
+  assert.deepEqual(missedQuestions(withResults(played(undefined), open, "r")), []);
+});
+
+Deno.test("the recap keeps the lab's texts about the first answer, and the server's result", () => {
+  const claim = { says: "B", isRight: true };
+  let progress = withReview(progressIn(null), "a", "q0", { step: 0, feedback: "first", claim });
+  progress = withReview(progress, "a", "q0", { step: 0, feedback: "second" });
+  const [missed] = missedQuestions(withResults(progress.scenarios.a, judged(["wrong"]), "r"));
+  assert.deepEqual([missed.result, missed.feedback, missed.claim], ["wrong", "first", claim]);
 });
 
 Deno.test("what was done in a released version stays done, also after a replay", () => {
@@ -177,6 +174,8 @@ Deno.test("what was done in a released version stays done, also after a replay",
   assert.deepEqual(opened.scenarios["x/a"], { ...released, questions: {}, exempt: true });
   assert.equal(completion(opened, "x/a", true).state, "done");
   assert.equal(completion(stored(finished(opened.scenarios["x/a"], "skipped")), "x/a", true).state, "done");
+  const replayed = withResults(opened.scenarios["x/a"], judged([], { points: 1, is_finished: false }), "r");
+  assert.deepEqual([replayed.points, replayed.done], [2, true], "its run is no longer stored");
   const halfway = stored({ ...released, step: 2, done: false, seat: SEAT });
   assert.equal(completion(halfway, "x/a", true).state, "now");
   assert.equal(completion(stored(finished(halfway.scenarios["x/a"], "right")), "x/a", true).state, "seen");
@@ -197,10 +196,8 @@ Deno.test("a missed question is saved with its right answer in words", () => {
     came_true: "b",
     feedback: "Because.",
   };
-  const saved = (/** @type {Partial<Question>} */ own) => answered(/** @type {Question} */ ({ ...base, ...own }));
+  const saved = (/** @type {Partial<Question>} */ own) => reviewOf(/** @type {Question} */ ({ ...base, ...own }));
   assert.deepEqual(saved({}), {
-    result: "wrong",
-    step: 1,
     prompt: "?",
     answer: "Commit",
     feedback: "You said: “Append”. Because.",
@@ -210,7 +207,11 @@ Deno.test("a missed question is saved with its right answer in words", () => {
   assert.equal(saved({ kind: "order", came_true: "a,b" }).answer, "Append → Commit");
   assert.equal(saved({ kind: "number", came_true: "3", unit: "votes" }).answer, "3 votes");
   assert.equal(saved({ kind: "pick", came_true: "S1,S2" }).answer, "S1 and S2");
-  assert.equal(saved({ chosen: null }).result, "skipped");
-  assert.equal(saved({ chosen: null, state: "open" }).result, "unanswered");
-  assert.deepEqual(saved({ state: "right" }), { result: "right", step: 1 });
+  assert.deepEqual(saved({ state: "right" }), {});
+  assert.deepEqual(saved({ state: "right", chosen: "b", is_late: true }), {
+    prompt: "?",
+    answer: "Commit",
+    feedback: "Because.",
+    claim: undefined,
+  });
 });

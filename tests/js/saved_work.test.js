@@ -2,8 +2,18 @@
 
 import assert from "node:assert/strict";
 import { workFileName } from "../../static/js/input/work_file.js";
-import { adoptTraces, collectTraces, earlierAnswers, updateRun } from "../../static/js/room/saved_work.js";
+import {
+  adoptTraces,
+  collectTraces,
+  earlierAnswers,
+  readRuns,
+  saveName,
+  updateRun,
+  withoutNames,
+} from "../../static/js/room/saved_work.js";
 import { addAttempts } from "../../static/js/room/saved_attempts.js";
+import { readProgress, saveProgress, withPlace } from "../../static/js/room/progress.js";
+import { addItem, addNotes, clearWork, writeNotes } from "../../static/js/room/stored_work.js";
 import { markAsSaved, stateOfWork } from "../../static/js/room/unsaved_work.js";
 
 /**
@@ -15,6 +25,7 @@ async function inBrowser(rooms, test) {
   /** @type {Record<string, string>} */
   const items = Object.create({
     getItem: (/** @type {string} */ key) => items[key] ?? null,
+    removeItem: (/** @type {string} */ key) => delete items[key],
     setItem: (/** @type {string} */ key, /** @type {string} */ value) => items[key] = value,
   });
   const [storage, { fetch }] = [Object.getOwnPropertyDescriptor(globalThis, "localStorage"), globalThis];
@@ -87,6 +98,45 @@ Deno.test("a room learns the first answers of the other runs, also of those from
       shown_outcomes: ["why", "when"],
       locked_answers: { who: "S1" },
     });
+  }));
+
+Deno.test("a file's notes have no room's key and no other lesson, and resume the newer run", () =>
+  inBrowser({}, () => {
+    const play = (/** @type {string} */ scenario, /** @type {number} */ step, /** @type {number} */ at_ms) =>
+      saveProgress((all) =>
+        withPlace(all, scenario, { step, steps: 9, at_ms, seat: { room: `r${at_ms}`, key: "secret" } })
+      );
+    for (const scenario of ["raft/newer", "raft/older", "raft/opened", "other/one"]) play(scenario, 3, 5);
+    saveProgress((progress) => ({ ...progress, read: ["raft/older", "other/one"] }));
+    const notes = writeNotes((scenario) => scenario.startsWith("raft/"));
+    assert.doesNotMatch(notes, /secret|other/);
+    clearWork();
+    play("raft/newer", 7, 6);
+    play("raft/older", 1, 4);
+    play("raft/opened", 0, 6);
+    assert.ok(addNotes(notes));
+    const { scenarios, read } = readProgress();
+    assert.deepEqual(Object.values(scenarios).map(({ step, seat }) => [step, seat?.room]), [[7, "r6"], [3, "r5"], [
+      3,
+      "r5",
+    ]]);
+    assert.deepEqual(read, ["raft/older"]);
+    assert.ok(!addNotes("{") && !addNotes());
+  }));
+
+Deno.test("the server's copy has no name, and is merged with newer work", () =>
+  inBrowser({}, () => {
+    const [key, trace] = ["orbital-raft.work.raft/election", (participant = "") =>
+      `${JSON.stringify({ participant })}\n`];
+    saveName("Ada");
+    updateRun("raft/election", "alone", { traces: [trace()] });
+    updateRun("raft/election", "homework", { traces: [trace("Ada")] });
+    assert.equal(withoutNames("orbital-raft.work.name", "Ada"), null);
+    const copy = withoutNames(key, localStorage.getItem(key)) ?? "";
+    clearWork();
+    updateRun("raft/election", "newer", { key: "k" });
+    addItem(key, copy);
+    assert.deepEqual(Object.keys(readRuns("raft/election")), ["alone", "newer"]);
   }));
 
 Deno.test("a file is named after its student, and its scenario or lesson", () => {

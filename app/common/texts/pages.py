@@ -113,6 +113,7 @@ class Pages(Texts):
     exam_logs = Text("Check the logs of an exam question")
     exam_logs_in_short = Text("How could they arise? Who can be elected? Which entries are safe?")
     paper = Text("Terms and sections follow “In Search of an Understandable Consensus Algorithm”, extended version.")
+    open_saved_file = Text("Open a saved file…")
     forget_progress = Text("Forget my progress")
     words_and_sources = Text("Words and sources")
     technical_reference = Text("Reference for programmers")
@@ -148,7 +149,11 @@ class Pages(Texts):
     saved_work = Text("Saved work")
     saved_points = Text("{points} of {possible} points")
     saved_attempts = Text("The file also has your answers to {count:problem|problems}.")
-    saved_work_use = Text("Hand in this file as is. To watch or continue the work, drop the file on the lab.")
+    saved_problem = Text("Problem: {percent}% of its points")
+    saved_work_use = Text(
+        "Hand in this file as is. To watch or continue the work, go to Orbital Raft's home page and press "
+        "“Open a saved file”."
+    )
     saved_work_is_replayed = Text("A grader replays the runs in this file and ignores the points above.")
     log_is_quoted = Text(
         "Each explanation uses only its own line. The order across servers is only as accurate as their timestamps."

@@ -56,18 +56,29 @@ def entries_of_private_room(room: Room, fork: Fork | None) -> list[OwnTrace]:
 
 
 def entries_to_hand_in(room: Room) -> list[OwnTrace]:
-    """Return the branches that earn something, and those that show another answer. A room without work has none."""
+    """Return the branches that earn something, show another answer or finish the scenario.
+
+    The last is the branch on which the lesson continues. A room without work or a jump has none.
+    """
     guide = room.guide
-    if guide is None or not (guide.visited.earned_goals({}) or guide.visited.own_answers()):
+    if guide is None:
+        return []
+    visited, all_branches = guide.visited, room.session.timeline.branches
+    if not (visited.earned_goals({}) or visited.own_answers() or visited.shown_outcomes() or visited.skipped_goals()):
         return []
     entries = entries_of_private_room(room, None)
-    for answer in guide.visited.own_answers().values():
-        branches = [*(each.branch for each in entries), *room.session.timeline.branches.values()]
+    for answer in visited.own_answers().values():
+        branches = [*(each.branch for each in entries), *all_branches.values()]
         deciding = (each for each in branches if guide.has_outcome(each, answer.question))
         asking = (each for each in branches if guide.progress(each).asked(answer.question.id))
         branch = next(deciding, None) or next(asking, None)
         if branch is not None and all(each.branch is not branch for each in entries):
             entries.append(OwnTrace(branch, guide.extras(branch)))
+    latest = all_branches[visited.latest]
+    entries = [*(each for each in entries if each.branch is not latest), OwnTrace(latest, guide.extras(latest))]
+    finished = [each for each in all_branches.values() if guide.progress(each).is_complete]
+    if finished and not any(each.branch in finished for each in entries):
+        entries.insert(0, OwnTrace(finished[0], guide.extras(finished[0])))
     return entries
 
 

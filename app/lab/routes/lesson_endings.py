@@ -21,7 +21,6 @@ from app.learning.lessons.document import sheet_document
 from app.learning.lessons.model import Lesson
 from app.learning.lessons.own_design import departures
 from app.learning.lessons.path import after_problem, lab_path
-from app.learning.practice.exercises import Exercise
 from app.learning.practice.service import check_type_name
 from raft_core.phrase import Text, Texts
 
@@ -62,7 +61,6 @@ def lesson_endings_router(context: LabContext) -> APIRouter:
             words,
             lesson=lesson,
             scenario=scenario,
-            exercise=Exercise.for_scenario(scenario.id, "challenge", scenario.challenge.type, scenario.challenge.level),
             is_aside="aside" in request.query_params,
             lab=lab_path(lesson, scenario),
             onward=after_problem(lesson, scenario),

@@ -1,4 +1,4 @@
-"""The route that packs a student's traces into one file.
+"""The route that judges a student's work, and packs it into one file.
 
 The browser keeps the traces of a student who works alone, because nothing on the server says whose a room is.
 """
@@ -27,6 +27,7 @@ from raft_core.trace.read import read_header
 
 MAX_TRACES: Final = 500
 MAX_ATTEMPTS: Final = 1_000
+MAX_NOTES: Final = 1_000_000
 EXAMPLE: Final = '{"traces": [".."], "name": ".."}'
 
 
@@ -35,10 +36,11 @@ class SaveWorkRequest(BaseModel):
 
     model_config = ConfigDict(extra="forbid", strict=True)
 
-    traces: list[str] = Field(min_length=1, max_length=MAX_TRACES)
+    traces: list[str] = Field(max_length=MAX_TRACES)
     name: str = Field("", max_length=80)
     browser: str = Field("", pattern="^[0-9a-z]{0,64}$")
     attempts: list[SavedAttempt] = Field(default_factory=list, max_length=MAX_ATTEMPTS)
+    notes: str = Field("", max_length=MAX_NOTES)
 
 
 def saved_work_router(context: LabContext) -> APIRouter:
@@ -48,13 +50,14 @@ def saved_work_router(context: LabContext) -> APIRouter:
 
     @router.post("/api/saved-work")
     async def saved_work(request: Request) -> JSONResponse:
-        """Return the file with some traces of one lesson, and the points that they earn."""
+        """Return the file with some work on one lesson, and the result of each scenario."""
         check_origin(request, context.settings, Errors.origin_cannot_open)
         body, words = await parse_body(request, SaveWorkRequest, EXAMPLE), context.words(request)
         headers = [each for text in body.traces if (each := read_header(text.partition("\n")[0]))]
-        if not headers or not headers[0].lesson:
+        first = headers[0].lesson if headers else next((each.scenario for each in body.attempts), "")
+        if not first:
             raise RequestError("no_work", Errors.not_a_recording(), where="traces", legal=Legal.recording(), status=422)
-        lesson, _ = look_up_scenario(context.catalogue.spoken(words.tag), headers[0].lesson.partition("/")[0])
+        lesson, _ = look_up_scenario(context.catalogue.spoken(words.tag), first.partition("/")[0])
         history, named = context.library.history, {each.revision for each in headers}
         async with jobs.queue(request):
             # Parsing a revision is slow. A browser has no threads.
@@ -64,7 +67,7 @@ def saved_work_router(context: LabContext) -> APIRouter:
             assignment, name = assignment_of(revisions[0], None, revisions), " ".join(body.name.split())
             workers = context.workers.for_visitor(address_of(request))
             arguments = assignment, lesson, body.traces, name, context.signer, words, body.browser, body.attempts
-            work = await workers.submit(save_work, *arguments)
+            work = await workers.submit(save_work, *arguments, (), body.notes)
         return JSONResponse(work, headers={"Cache-Control": "no-store"})
 
     return router

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final
 
 from raft_core.practice import TYPES, ProblemKey
@@ -66,6 +66,10 @@ class Exercise:
     def title(self) -> str:
         """The title of the problem type, or its name if the type no longer exists."""
         return TYPES[self.type].title if self.type in TYPES else self.type
+
+    def alone(self, outcomes: Sequence[AttemptOutcome]) -> Exercise:
+        """Return the exercise for a student without homework, for whom a right first answer is enough."""
+        return replace(self, needed=1, tries=1) if outcomes and outcomes[0].correct else self
 
     def credits(self, outcomes: Sequence[AttemptOutcome]) -> list[tuple[float, int]]:
         """Return the fractions of the points that were earned, each with the time at which it was earned."""

@@ -140,11 +140,8 @@ def score_attempts(
     shares = _choose_series(names, exercises, files)
 
     def score(series: AttemptSeries, attempts: Iterable[CheckedAttempt]) -> ProblemResult:
-        exercise = series.exercise
         own = [replace(each.outcome, at_s=max(each.outcome.at_s, handed_in_s)) for each in attempts]
-        # In the lab, one correct answer completes a scenario, so the rule of homework applies only after a mistake.
-        if not series.is_homework and own and own[0].correct:
-            exercise = replace(exercise, needed=1, tries=1)
+        exercise = series.exercise if series.is_homework else series.exercise.alone(own)
         outcomes = {exercise.id: own[: exercise.tries]}
         return score_exercises([exercise], outcomes, assignment.problem_points * shares[series], rubric)[0]
 

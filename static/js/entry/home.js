@@ -1,12 +1,16 @@
 // Script of the text pages: the theme button, and the learner's locally saved progress in lessons and practice.
 
+import { onRejection } from "../api/client.js";
+import { acceptDrops, chooseFiles } from "../input/file_choice.js";
+import { openWorkFile } from "../input/work_file.js";
 import { icon, mount } from "../page/html.js";
 import { listenToLanguage } from "../page/language.js";
-import { clearProgress, completion, isReadingDue, listenToProgress, readProgress, underWay } from "../room/progress.js";
+import { completion, isReadingDue, listenToProgress, readProgress, underWay } from "../room/progress.js";
+import { isOutdated, refreshResults } from "../room/results.js";
+import { forgetWork, keepServerCopy } from "../room/server_copy.js";
 import { showWorkOffers } from "../room/work_offer.js";
-import { clearFoundRules } from "../state/found_rules.js";
 import { currentTheme, rememberTheme } from "../page/shell.js";
-import { clearPractice, listenToPractice, readPractice } from "../practice/progress.js";
+import { listenToPractice, readPractice } from "../practice/progress.js";
 import { readSyllabus, showStandings } from "../practice/standings.js";
 import { t } from "../words/translate.js";
 
@@ -45,7 +49,7 @@ function showScenario(item, progress) {
   const plain = item.dataset.plain ??= says.textContent ?? "";
   const lab = item.dataset.lab ??= link.href;
   item.className = state;
-  item.title = state === "open" ? "" : describeScore(taken);
+  item.title = state === "open" || isOutdated(scenario) ? "" : describeScore(taken);
   link.href = state === "seen" && skipped === 0 && challenge ? challenge : lab;
   dot.replaceChildren(...(state === "done" ? [symbol("check")] : []));
   if (state === "done") says.textContent = t("Done, {minutes} min", { minutes: Number(minutes) });
@@ -131,6 +135,10 @@ function showProgress() {
   for (const row of document.querySelectorAll(".lesson-row")) showCount(row);
   for (const row of document.querySelectorAll(".rounds")) showNextRound(row);
   void showWorkOffers();
+  // The lab in another tab changes the progress all the time.
+  if (!document.hidden) {
+    new Set(items.map((item) => item.dataset.scenario?.split("/")[0] ?? "")).forEach(refreshResults);
+  }
   unfoldBegun();
   showBegin(progress, items);
   const { attempts } = readPractice();
@@ -153,13 +161,29 @@ function listenToResetButton(button) {
   button.addEventListener("click", () => {
     if (button.textContent === plain) return void (button.textContent = t("Click again to forget it"));
     calm();
-    clearProgress();
-    clearFoundRules();
-    clearPractice();
-    showProgress();
-    const said = document.getElementById("said");
-    if (said) said.textContent = t("This browser has forgotten your progress.");
+    void onRejection(async () => {
+      await forgetWork();
+      showProgress();
+      say(t("This browser has forgotten your progress."));
+    }, (error) => say(error.fullMessage));
   });
+}
+
+/** @param {string} text */
+function say(text) {
+  const said = /** @type {HTMLElement} */ (document.getElementById("said"));
+  said.textContent = text;
+  said.scrollIntoView({ block: "nearest" });
+}
+
+/** @param {File[]} files */
+async function openSavedFiles(files) {
+  const { showWorkFile } = await import("../room/work_dialogs.js");
+  for (const file of files) {
+    const failed = (/** @type {string} */ says) => say(`${file.name}: ${says}`);
+    const work = await openWorkFile(file, failed);
+    if (work) await showWorkFile(work, failed, say);
+  }
 }
 
 function listen() {
@@ -170,6 +194,10 @@ function listen() {
   }
   const forget = document.querySelector("[data-does=forget]");
   if (forget) listenToResetButton(forget);
+  const open = document.querySelector("[data-does=open]");
+  open?.addEventListener("click", () => chooseFiles(".html", openSavedFiles));
+  if (open) acceptDrops(t("Drop a saved file to continue your work"), openSavedFiles);
+  document.addEventListener("visibilitychange", showProgress);
   listenToProgress(showProgress);
   listenToPractice(showProgress);
   listenToLanguage();
@@ -179,3 +207,4 @@ function listen() {
 
 listen();
 showProgress();
+void keepServerCopy().then(showProgress);

@@ -7,7 +7,6 @@ import { listenToDrops, pickFile } from "../input/files.js";
 import { pauseWhileHidden } from "../room/hidden_tab.js";
 import { createChallengeJudge } from "../lab/challenge.js";
 import { createNearMissFinder } from "../lab/near_miss.js";
-import { createProgressSaver } from "../lab/save_progress.js";
 import { createWorkSaver } from "../lab/save_work.js";
 import { landmark, openLab } from "../lab/main.js";
 import { findAssigned } from "../page/assigned.js";
@@ -24,6 +23,7 @@ import {
 import { at } from "../page/base.js";
 import { listenToLanguage } from "../page/language.js";
 import { offerLanguage } from "../room/reopening.js";
+import { keepServerCopy } from "../room/server_copy.js";
 import { setRulesLoader } from "../raft/rulebook.js";
 import { copyLink, copyScript, embed, open, openChallenge, openLog } from "../room/sharing.js";
 import { fetchTrials } from "../room/election_trials.js";
@@ -104,23 +104,13 @@ async function watchRun(title, { says, run, story }, failed) {
 }
 
 /**
- * Return the function that saves a learner's progress and work from each frame.
- * @param {Lab} lab
- * @param {Seat} seat
- */
-function savers(lab, seat) {
-  const all = [createProgressSaver(lab, seat), createWorkSaver(lab, seat)];
-  return (/** @type {import("../generated/frames.js").ServerFrame} */ frame) => all.forEach((save) => save(frame));
-}
-
-/**
  * @param {Seat} seat
  * @param {Attending|null} attending
  * @returns {(lab: Lab, listeners: Listeners) => Source}
  */
 const roomOf = (seat, attending) => (lab, listeners) => {
   // In a class, the server saves progress. A preview in the editor has none to save.
-  const keep = attending || document.body.dataset.inEditor ? () => {} : savers(lab, seat);
+  const keep = attending || document.body.dataset.inEditor ? () => {} : createWorkSaver(lab, seat);
   if (attending) listeners = attending.between(listeners);
   const frame = (/** @type {import("../generated/frames.js").ServerFrame} */ frame) => {
     listeners.frame(frame);
@@ -147,7 +137,8 @@ const roomOf = (seat, attending) => (lab, listeners) => {
       openLog,
       openChallenge,
       saveWork: attending?.saveWork ?? (async (lab) => await (await loadWorkDialogs()).saveFromLab(lab, seat)),
-      openWork: async (file, failed) => await (await loadWorkDialogs()).showWorkFile(file, failed),
+      openWork: async (file, failed) =>
+        await (await loadWorkDialogs()).showWorkFile(file, failed, (says) => lab.notify({ says })),
       playHarm: async (lab, variant) => await (await import("../practice/show_me.js")).showHarm(lab, variant),
       beginAnew: attending?.beginAnew ?? beginAnew,
     },
@@ -163,7 +154,7 @@ async function start() {
   setRulesLoader(fetchRules);
   setTrialsLoader(fetchTrials);
   try {
-    const attending = await attend();
+    const [attending] = await Promise.all([attend(), keepServerCopy()]);
     const figure = attending ? null : await loadFigure();
     /** @type {Seat} */
     const seat = attending?.seat ?? figure?.seat ?? await takeSeat();

@@ -5,6 +5,8 @@ import { button } from "../page/buttons.js";
 import { html, icon, render } from "../page/html.js";
 import { drawLogs } from "../practice/pictures/logs.js";
 import { completion, listenToProgress, missedQuestions, readProgress, saveJudgement } from "../room/progress.js";
+import { isOutdated, refreshResults } from "../room/results.js";
+import { shownPoints } from "../words/numbers.js";
 import { t, tc } from "../words/translate.js";
 
 const STATES = {
@@ -20,7 +22,29 @@ const STATES = {
  */
 function describeMiss(result, step) {
   if (result === "wrong") return t("Step {step}: answered incorrectly", { step });
+  if (result === "late") return t("Step {step}: answered only after its outcome was shown", { step });
+  if (result === "answered") return t("Step {step}: answered, but no run has reached its outcome", { step });
   return result === "skipped" ? t("Step {step}: skipped", { step }) : t("Step {step}: not answered", { step });
+}
+
+/** @param {number|undefined} lost */
+const describeLoss = (lost) =>
+  Boolean(lost) && ` · ${t("Missing points: {points}", { points: shownPoints(lost ?? 0) })}`;
+
+/** @param {import("../generated/saved_work.js").MissedGoal} goal */
+const drawMissedGoal = ({ step, title, lost }) =>
+  html`
+    <div class="missed">
+      <p class="missed-label">${t("Step {step}: goal not met", { step: step + 1 })}${describeLoss(lost)}</p>
+      <p class="missed-prompt">${title}</p>
+    </div>
+  `;
+
+/** @param {import("../room/progress.js").Taken} taken */
+function describePoints({ points, of, problem }) {
+  const own = t("{points} of {possible} points", { points: shownPoints(points), possible: shownPoints(of) });
+  const solved = problem?.answered ? t("Problem: {percent}% of its points", { percent: problem.percent }) : "";
+  return [of > 0 && own, solved].filter(Boolean).map((text) => ` · ${text}`);
 }
 
 /** @import { Answered, Progress } from "../room/progress.js" */
@@ -40,11 +64,10 @@ const drawScene = ({ says, rows }) =>
  * @param {string} scenario
  * @param {string} lab the scenario's URL
  */
-function drawMissed({ result, step, prompt, answer, feedback, claim, scene, agrees }, scenario, lab) {
+function drawMissed({ result, step, lost, prompt, answer, feedback, claim, scene, agrees }, scenario, lab) {
   const id = `verdict-${scenario}-${step}`;
   const judge = (/** @type {boolean} */ isAgreed) => () => {
     saveJudgement(scenario, step, isAgreed);
-    showResults();
     document.getElementById(id)?.focus();
   };
   const isRight = agrees === claim?.isRight;
@@ -67,7 +90,7 @@ function drawMissed({ result, step, prompt, answer, feedback, claim, scene, agre
   `;
   return html`
     <div class="missed">
-      <p class="missed-label">${describeMiss(result, step + 1)}</p>
+      <p class="missed-label">${describeMiss(result, step + 1)}${describeLoss(lost)}</p>
       ${claim && scene && drawScene(scene)}
       <p class="missed-prompt">${prompt}</p>
       ${claim && html`<p>${t("Someone answers: “{answer}”. Is that right?", { answer: claim.says })}</p>`}
@@ -86,9 +109,13 @@ function showScenario(row, progress) {
   const lab = row.querySelector("a")?.href ?? "";
   const { state, needsChallenge } = completion(progress, scenarioId, challenge !== undefined);
   const link = state === "seen" && needsChallenge && html`<a href="${challenge}">${t("Solve the problem")}</a>`;
+  const taken = progress.scenarios[scenarioId];
+  const isCurrent = taken !== undefined && !isOutdated(scenarioId);
   const result = html`
-    <p class="recap-state" data-state="${state}">${STATES[state]}${link && " · "}${link}</p>
-    ${missedQuestions(progress.scenarios[scenarioId]).map((question) => drawMissed(question, scenarioId, lab))}
+    <p class="recap-state" data-state="${state}">${STATES[state]}${isCurrent && describePoints(taken)}${link &&
+      " · "}${link}</p>
+    ${missedQuestions(taken).map((question) => drawMissed(question, scenarioId, lab))}
+    ${isCurrent && taken.missed_goals?.filter(({ step }) => taken.done || step < taken.step).map(drawMissedGoal)}
   `;
   render(result, /** @type {Element} */ (row.querySelector(".recap-result")));
   return state === "done";
@@ -97,6 +124,7 @@ function showScenario(row, progress) {
 function showResults() {
   const progress = readProgress();
   const rows = /** @type {HTMLElement[]} */ ([...document.querySelectorAll("[data-scenario-id]")]);
+  if (!document.hidden) void refreshResults(rows[0]?.dataset.scenarioId?.split("/")[0] ?? "");
   const isCore = (/** @type {HTMLElement} */ row) => row.dataset.deeper === undefined;
   const done = rows.filter((row) => showScenario(row, progress)).filter(isCore).length;
   document.getElementById("summary")?.replaceChildren(
@@ -110,6 +138,7 @@ function showResults() {
 showResults();
 listenToProgress(showResults);
 addEventListener("pageshow", showResults);
+document.addEventListener("visibilitychange", showResults);
 
 const printButton = /** @type {HTMLButtonElement} */ (document.getElementById("print"));
 Object.assign(printButton, { hidden: false, textContent: t("Print this page") });

@@ -5,17 +5,16 @@
 import { enumeration } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 import { staticSite } from "../page/base.js";
-import { html, mount } from "../page/html.js";
+import { acceptDrops, chooseFiles } from "./file_choice.js";
 import { formatSize, MIB, textExceeds } from "./file_size.js";
 import { DamagedGzip, decompress, isGzip } from "./gzip.js";
 import { textOf } from "./text_of_file.js";
-import { isPage, readWorkFile } from "./work_file.js";
+import { isPage, openWorkFile } from "./work_file.js";
 
 /** Maximum file sizes that the server accepts. */
 const MAX_BYTES = { script: MIB, trace: 3 * MIB, log: 8 * MIB };
 /** The limits of the commands that take larger files. */
 const MAX_COMMAND_BYTES = { trace: 100 * MIB, log: 64 * MIB };
-const MAX_PAGE_BYTES = 32 * MIB;
 /** The number of bytes read to detect a file's type. */
 const HEAD = 64 * 1024;
 const ETCD_METRIC = /^etcd_\w+[ {]|^up 0 \d{13}$/m;
@@ -99,9 +98,8 @@ export async function openFile(file, send) {
  */
 async function openPage(file, send) {
   const failed = (/** @type {string} */ says) => send({ type: "toast", says: `${file.name}: ${says}` });
-  const work = await readWorkFile(file.size > MAX_PAGE_BYTES ? "" : await textOf(file));
-  if (work.traces.length === 0) return failed(t("This page has no saved work, or the saved work is corrupted."));
-  send({ type: "open_work", file: work, failed });
+  const work = await openWorkFile(file, failed);
+  if (work) send({ type: "open_work", file: work, failed });
 }
 
 /**
@@ -163,40 +161,16 @@ async function openTogether(files, send) {
 }
 
 /** @param {Send} send */
-export function pickFile(send) {
-  const input = /** @type {HTMLInputElement} */ (mount(
-    html`<input type="file" accept=".raft,.html,.jsonl,.ndjson,.json,.log,.txt,.prom,.csv,.gz" multiple hidden>`,
-  ));
-  input.addEventListener("change", () => {
-    openFiles([...input.files ?? []], send);
-    input.remove();
-  });
-  document.body.append(input);
-  input.click();
-}
+export const pickFile = (send) =>
+  chooseFiles(".raft,.html,.jsonl,.ndjson,.json,.log,.txt,.prom,.csv,.gz", (files) => openFiles(files, send));
 
 /**
- * Open files that are dropped anywhere on the page.
+ * Open files that are dropped anywhere on the lab.
  * @param {Send} send
  */
 export function listenToDrops(send) {
-  const carriesFile = (/** @type {DragEvent} */ event) => event.dataTransfer?.types.includes("Files") === true;
   const says = staticSite()
     ? t("Drop a Raft script or a trace to open it")
     : t("Drop a Raft script, a trace, logs or etcd's metrics to open them");
-  const sign = mount(html`<div class="dropsign" hidden>${says}</div>`, document.body);
-  addEventListener("dragover", (event) => {
-    if (!carriesFile(event)) return;
-    event.preventDefault();
-    sign.hidden = false;
-  });
-  addEventListener("dragleave", (event) => {
-    if (event.relatedTarget === null) sign.hidden = true;
-  });
-  addEventListener("drop", (event) => {
-    if (!carriesFile(event)) return;
-    event.preventDefault();
-    sign.hidden = true;
-    openFiles([...event.dataTransfer?.files ?? []], send);
-  });
+  acceptDrops(says, (files) => openFiles(files, send));
 }

@@ -1,17 +1,23 @@
 // The file with a student's work, which app/lab/offline/saved_work.py writes. An offline page embeds its traces alike.
 
+import { t } from "../words/translate.js";
 import { MIB } from "./file_size.js";
 import { decompress } from "./gzip.js";
+import { textOf } from "./text_of_file.js";
 
 const RECORDING = /<script type="text\/plain" id="recording">([A-Za-z0-9+/=\s]+)<\/script>/;
+const MAX_PAGE_BYTES = 32 * MIB;
 const MAX_UNPACKED_BYTES = 128 * MIB;
+
+/** @typedef {{name: string, traces: string[], attempts?: unknown, notes?: string}} WorkFile */
 
 /** @param {string} head the beginning of a file */
 export const isPage = (head) => /^\s*<!doctype html/i.test(head);
 
 /**
- * Return the name on a page, its traces and its attempts at problems. A page that is damaged, or not from the lab, has none.
+ * Return the name and the work on a page. A page that is damaged, or not from the lab, has no traces.
  * @param {string} page
+ * @returns {Promise<WorkFile>}
  */
 export async function readWorkFile(page) {
   const author = new DOMParser().parseFromString(/<meta name="author"[^>]*>/.exec(page)?.[0] ?? "", "text/html");
@@ -25,10 +31,22 @@ export async function readWorkFile(page) {
       name,
       traces,
       attempts: JSON.parse(files.find(({ format }) => format === "attempts")?.text ?? "{}").attempts,
+      notes: files.find(({ format }) => format === "notes")?.text,
     };
   } catch {
     return { name, traces: [] };
   }
+}
+
+/**
+ * Return the work in a file, or else say why it has none.
+ * @param {File} file
+ * @param {(says: string) => void} failed
+ */
+export async function openWorkFile(file, failed) {
+  const work = await readWorkFile(file.size > MAX_PAGE_BYTES ? "" : await textOf(file).catch(() => ""));
+  if (work.traces.length > 0) return work;
+  failed(t("This file has no saved work, or the saved work is corrupted."));
 }
 
 /**

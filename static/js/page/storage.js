@@ -3,6 +3,7 @@
 /** The changes that storage has refused. They last as long as the page, so that its work can still be saved as a file. */
 const refused = /** @type {Map<string, string|null>} */ (new Map());
 const troubleListeners = /** @type {Set<() => void>} */ (new Set());
+const writeListeners = /** @type {Set<(key: string) => void>} */ (new Set());
 let isFull = false;
 
 /** Return whether the page may use storage at all. */
@@ -43,8 +44,16 @@ export function writeText(key, text) {
     isFull = error instanceof DOMException && error.name === "QuotaExceededError";
     for (const listener of troubleListeners) listener();
     return false;
+  } finally {
+    for (const listener of writeListeners) listener(key);
   }
 }
+
+/**
+ * Call a function whenever this page has changed an item.
+ * @param {(key: string) => void} listener
+ */
+export const listenToWrites = (listener) => void writeListeners.add(listener);
 
 /**
  * Return a stored value, or null if it is missing or damaged.

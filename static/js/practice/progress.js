@@ -5,7 +5,7 @@
 /** @typedef {{type: string, level: number, seed: number, version?: number, review?: string}} Drawn */
 /** @typedef {{attempts: Attempt[], open: Drawn[]}} Practice */
 
-import { readText, writeJson, writeText } from "../page/storage.js";
+import { readText, writeJson } from "../page/storage.js";
 
 const KEY = "orbital-raft.practice";
 const VERSION = 1;
@@ -95,8 +95,6 @@ export const readPractice = () => parsePractice(readText(KEY));
  * @param {(practice: Practice) => Practice} change
  */
 export const savePractice = (change) => writeJson(KEY, { version: VERSION, ...change(readPractice()) });
-
-export const clearPractice = () => void writeText(KEY, null);
 
 /**
  * Call `changed` when another tab practises, or when the browser restores this page after Back.

@@ -1,25 +1,23 @@
-// The learner's progress, saved in localStorage: scenarios, goals, answers, challenges and the run to resume.
+// The learner's progress, saved in localStorage: the run to resume, finished readings, and each scenario's results.
+//
+// The results are the server's. results.js has it compute them again whenever the runs or attempts have changed.
 
-/** @import { Goal } from "../generated/frames.js" */
+/** @import { MissedGoal, ProblemCredit, CountedAnswer, SavedScenario } from "../generated/saved_work.js" */
 
-import { readText, storedKeys, writeJson, writeText } from "../page/storage.js";
+import { listenToWrites, readText, writeJson } from "../page/storage.js";
 
-const KEY = "orbital-raft.progress";
-const TRACE_KEY = "orbital-raft.run.";
+export const PROGRESS_KEY = "orbital-raft.progress";
 /** The prefix of the keys of saved_work.js and saved_attempts.js. */
 export const WORK_KEY = "orbital-raft.work.";
 const VERSION = 1;
-/** Maximum length of a saved trace. A longer run can only be resumed while its room exists. */
-const MAX_TRACE_LENGTH = 400_000;
-
-/** The results of a question, from worst to best. "answered" has no verdict yet. */
-const RESULTS = ["unanswered", "skipped", "answered", "wrong", "right"];
+const RESULTS = ["unanswered", "skipped", "late", "answered", "wrong", "right"];
 
 /**
- * The best result for a question. A missed one also has the texts that the lesson's recap shows.
+ * The answer that counts for a question. A missed one also has the texts that the lesson's recap shows.
  * @typedef {object} Answered
- * @property {"unanswered"|"skipped"|"answered"|"wrong"|"right"} result
+ * @property {CountedAnswer["result"]} result
  * @property {number} step
+ * @property {number} [lost] the points that it hasn't earned
  * @property {string} [prompt] the question, or its step's title if it was never asked
  * @property {string} [answer] the right answer
  * @property {string} [feedback]
@@ -29,21 +27,31 @@ const RESULTS = ["unanswered", "skipped", "answered", "wrong", "right"];
  */
 
 /**
- * Progress in one scenario. `met`, `points`, `questions` and `done` are the best results so far; the other fields
- * describe the run to resume.
- * @typedef {object} Taken
+ * The run to resume. A seat without a key comes from a file.
+ * @typedef {object} Place
  * @property {number} step the current lesson step, from 0; equal to `steps` when the run is finished
  * @property {number} steps
+ * @property {boolean} [isBegun] the run has met a goal or has an answer
+ * @property {number} at_ms the time of the last update
+ * @property {{room: string, key: string}|null} seat
+ */
+
+/**
+ * The results of all runs and attempts of a scenario together.
+ * @typedef {object} Results
  * @property {string[]} met the IDs of the goals met
  * @property {number} goals
  * @property {number} points
  * @property {number} of
  * @property {Record<string, Answered>} questions by ID
+ * @property {MissedGoal[]} [missed_goals]
+ * @property {ProblemCredit|null} [problem]
  * @property {boolean} done the learner has reached the end; `completion` says whether anything is missing
  * @property {boolean} [exempt] the scenario was finished before answers and challenges were required
- * @property {number} at_ms the time of the last update
- * @property {{room: string, key: string}|null} seat
+ * @property {string} [basis] identifies the runs and attempts that were judged
  */
+
+/** @typedef {Place & Results} Taken */
 
 /**
  * Scenarios are named `lesson/scenario`. `challenges` lists those whose challenge is solved, which is also possible
@@ -106,45 +114,84 @@ function withQuestions(taken) {
   };
 }
 
+/** @type {Taken} */
+const UNTOUCHED = {
+  step: 0,
+  steps: 0,
+  at_ms: 0,
+  seat: null,
+  met: [],
+  goals: 0,
+  points: 0,
+  of: 0,
+  questions: {},
+  done: false,
+};
+
 /**
- * @param {Answered|undefined} before
- * @param {Answered} now
+ * Make a run the one to resume.
+ * @param {Progress} progress
+ * @param {string} scenario
+ * @param {Place} place
+ * @returns {Progress}
  */
-function better(before, now) {
-  if (before && RESULTS.indexOf(before.result) > RESULTS.indexOf(now.result)) return before;
-  // Opening the run again does not reopen the recap's question.
-  return before?.agrees !== undefined && now.claim ? before : now;
+export function withPlace(progress, scenario, place) {
+  const before = progress.scenarios[scenario] ?? UNTOUCHED;
+  const taken = { ...before, ...place, done: before.done || place.step >= place.steps };
+  return { ...progress, last: scenario, scenarios: { ...progress.scenarios, [scenario]: taken } };
 }
 
 /**
- * Merge the state of a run into a scenario's saved progress, keeping the best results.
+ * Add to what the recap shows about a question. Only the first answer counts, so nothing is replaced.
+ * @param {Progress} progress
+ * @param {string} scenario
+ * @param {string} question
+ * @param {Partial<Answered> & {step: number}} review
+ * @returns {Progress}
+ */
+export function withReview(progress, scenario, question, review) {
+  const taken = progress.scenarios[scenario] ?? UNTOUCHED;
+  const { result = "answered", ...known } = taken.questions[question] ?? {};
+  // Until its outcome is shown, a question has only the title of its step.
+  const texts = result === "wrong" || known.claim ? { ...review, ...known } : { ...known, ...review };
+  const questions = { ...taken.questions, [question]: { result, ...texts } };
+  return { ...progress, scenarios: { ...progress.scenarios, [scenario]: { ...taken, questions } } };
+}
+
+/**
+ * Replace a scenario's results with the server's.
  * @param {Taken|undefined} before
- * @param {Pick<Taken, "step"|"steps"|"points"|"of"|"questions"|"at_ms"|"seat"> & {all: Goal[]}} now
+ * @param {SavedScenario} judged
+ * @param {string|null} room the room of the best run, which is resumed if no other is known
  * @returns {Taken}
  */
-export function mergeProgress(before, { all, ...now }) {
-  const met = all.filter((goal) => goal.met && !goal.is_skipped).map((goal) => goal.id);
-  const known = (before?.met ?? []).filter((id) => all.some((goal) => goal.id === id) && !met.includes(id));
+export function withResults(before, judged, room) {
+  const { step, steps, is_finished, met, goals, points, possible, missed_goals, problem } = judged;
+  // Version 0.9.0 kept results without their runs. They stay until the learner has caught up with them.
+  if (before && before.points > points && !before.missed_goals && !is_finished) return { ...before, problem };
+  const questions = Object.entries(judged.questions).map(([id, counted]) => {
+    // The lab's texts are in the learner's language.
+    const own = counted.result !== "right" && before?.questions[id];
+    return [id, { ...counted, ...own, result: counted.result, lost: counted.lost }];
+  });
+  const seat = room === null || is_finished ? null : { room, key: "" };
   return {
-    ...now,
-    met: [...known, ...met],
-    goals: all.length,
-    points: Math.max(now.points, before && before.of === now.of ? before.points : 0),
-    questions: Object.fromEntries(
-      Object.entries(now.questions).map(([id, one]) => [id, better(before?.questions[id], one)]),
-    ),
-    ...(before?.exempt && { exempt: true }),
-    done: (before?.done ?? false) || (now.steps > 0 && now.step >= now.steps),
+    ...before?.at_ms ? before : { step, steps, isBegun: true, at_ms: Date.now(), seat },
+    ...{ met, goals, points, of: possible, missed_goals, problem },
+    questions: Object.fromEntries(questions),
+    done: is_finished || Boolean(before?.done),
   };
 }
 
 /**
- * Return the questions that were answered wrongly, skipped or left unanswered, in order.
+ * Return the questions that have lost their points, in order. An open one is missed once the scenario is finished.
  * @param {Taken|undefined} one
  */
 export function missedQuestions(one) {
-  const missed = Object.values(one?.questions ?? {}).filter(({ result }) =>
-    result === "unanswered" ? one?.done && !one.exempt : result === "skipped" || result === "wrong"
+  const missed = Object.values(one?.questions ?? {}).filter(({ result, lost }) =>
+    result === "unanswered" || (result === "answered" && lost)
+      ? one?.done && !one.exempt
+      : result !== "right" && result !== "answered"
   );
   return missed.sort((a, b) => a.step - b.step);
 }
@@ -174,7 +221,7 @@ export function saveJudgement(scenario, step, agrees) {
 export function completion({ scenarios, challenges }, scenario, hasChallenge) {
   const one = scenarios[scenario];
   if (one?.exempt) return { state: "done", skipped: 0, needsChallenge: false };
-  const skipped = missedQuestions(one).filter(({ result }) => result !== "wrong").length;
+  const skipped = missedQuestions(one).filter(({ result }) => result === "skipped" || result === "unanswered").length;
   const needsChallenge = hasChallenge && !challenges.includes(scenario);
   const state = !one?.done ? (isUnderWay(one) ? "now" : "open") : skipped > 0 || needsChallenge ? "seen" : "done";
   return { state, skipped, needsChallenge };
@@ -200,7 +247,7 @@ export function saveAsRead(scenario) {
  * @returns {one is Taken}
  */
 export function isUnderWay(one) {
-  return one !== undefined && one.step < one.steps && (one.step > 0 || one.met.length > 0 || one.points > 0) &&
+  return one !== undefined && one.step < one.steps && (one.step > 0 || (one.isBegun ?? one.met.length > 0)) &&
     one.seat !== null;
 }
 
@@ -218,35 +265,18 @@ export function underWay({ last, scenarios }) {
 
 // Storage.
 
-export const readProgress = () => progressIn(readText(KEY));
+export const readProgress = () => progressIn(readText(PROGRESS_KEY));
 
 /** @param {(progress: Progress) => Progress} change */
-export const saveProgress = (change) => void writeJson(KEY, change(readProgress()));
+export const saveProgress = (change) => void writeJson(PROGRESS_KEY, change(readProgress()));
 
 /**
- * Return the saved trace of a scenario's run, which is used if its room no longer exists.
- * @param {string} scenario
- */
-export const readRun = (scenario) => readText(TRACE_KEY + scenario);
-
-/**
- * @param {string} scenario
- * @param {string|null} trace
- */
-export function saveRun(scenario, trace) {
-  writeText(TRACE_KEY + scenario, trace !== null && trace.length > MAX_TRACE_LENGTH ? null : trace);
-}
-
-export function clearProgress() {
-  for (const key of [KEY, ...storedKeys(TRACE_KEY), ...storedKeys(WORK_KEY)]) writeText(key, null);
-}
-
-/**
- * Call `changed` when another tab changes the saved progress.
+ * Call `changed` when this page or another tab changes the saved progress.
  * @param {() => void} changed
  */
 export function listenToProgress(changed) {
+  listenToWrites((key) => key === PROGRESS_KEY && changed());
   addEventListener("storage", ({ key }) => {
-    if (key === KEY || key === null) changed();
+    if (key === PROGRESS_KEY || key === null) changed();
   });
 }

@@ -3,7 +3,8 @@
 /** @import { Seat } from "./session.js" */
 
 import { at } from "../page/base.js";
-import { isUnderWay, readProgress, readRun } from "./progress.js";
+import { isUnderWay, readProgress } from "./progress.js";
+import { traceToResume } from "./saved_work.js";
 
 /** The URL fragment that restarts a scenario instead of resuming it. */
 export const ANEW = "#anew";
@@ -17,10 +18,10 @@ export async function findSeatToResume(wanted, openRoom) {
   const scenario = `${wanted.lesson}/${wanted.scenario}`;
   const taken = readProgress().scenarios[scenario];
   if (!wanted.lesson || !wanted.scenario || !isUnderWay(taken)) return null;
-  if (taken.seat && await roomExists(taken.seat, scenario)) return taken.seat;
-  const trace = readRun(scenario);
+  if (taken.seat?.key && await roomExists(taken.seat, scenario)) return taken.seat;
+  const trace = traceToResume(scenario, taken.seat?.room ?? "");
   // If the lesson has changed since the trace was saved, start over.
-  return trace === null ? null : await openRoom({ trace, resume: true }).catch(() => null);
+  return trace ? await openRoom({ trace, resume: true }).catch(() => null) : null;
 }
 
 /**

@@ -15,7 +15,8 @@ const BROWSER_KEY = `${WORK_KEY}browser`;
 /**
  * One room of a scenario.
  * @typedef {object} Run
- * @property {string[]} traces of the branches that earn something
+ * @property {string[]} traces of the branches that earn something, and last of the one to resume
+ * @property {number} [changes] how often the run has changed
  * @property {string} [key] the room's key, while it has work that `traces` lacks
  * @property {string[]} [met] the goals that the learner has met
  * @property {string[]} shown the questions whose outcomes the learner has seen
@@ -76,7 +77,7 @@ export function listenToRuns(scenario, changed) {
  * @returns {Promise<string[]|null>}
  * @throws {ApiError}
  */
-export async function fetchTraces({ room, key }) {
+async function fetchTraces({ room, key }) {
   try {
     return (await ask("GET", `/rooms/${encodeURIComponent(room)}/work?${new URLSearchParams({ key })}`)).traces;
   } catch (error) {
@@ -86,17 +87,33 @@ export async function fetchTraces({ room, key }) {
 }
 
 /**
+ * Store the traces of a room, unless it changes in the meantime. Return them, or the stored ones if the room is gone.
+ * @param {string} scenario
+ * @param {Seat} seat
+ * @throws {ApiError}
+ */
+export async function updateTraces(scenario, seat) {
+  const read = () => readRuns(scenario)[seat.room];
+  const [before, traces] = [read(), await fetchTraces(seat)];
+  if (before && read()?.changes === before.changes && read()?.key) {
+    updateRun(scenario, seat.room, { traces: traces ?? before.traces, key: undefined });
+  }
+  return traces ?? before?.traces ?? [];
+}
+
+/**
  * Return the traces of all runs of a lesson, by the ID of their scenario.
  * @param {string} lesson
  * @param {{scenario: string, seat: Seat}} [current] the run on the screen, which storage may lack
+ * @param {string[]} [only] the scenarios to collect
  * @throws {ApiError}
  */
-export async function collectTraces(lesson, current) {
+export async function collectTraces(lesson, current, only) {
   const taken = readProgress().scenarios;
   /** @type {Map<string, string[]>} */
   const found = new Map();
   for (const scenario of new Set([...scenariosWithRuns(lesson), ...Object.keys(taken), current?.scenario ?? ""])) {
-    if (!scenario.startsWith(`${lesson}/`)) continue;
+    if (!scenario.startsWith(`${lesson}/`) || only?.includes(scenario) === false) continue;
     const runs = readRuns(scenario);
     // Version 0.9.0 kept only the seat of an unfinished run.
     const { seat } = taken[scenario] ?? {};
@@ -106,7 +123,7 @@ export async function collectTraces(lesson, current) {
     }
     const traces = [];
     for (const [room, { key, traces: saved }] of Object.entries(runs)) {
-      traces.push(...(key ? await fetchTraces({ room, key }) : null) ?? saved);
+      traces.push(...key ? await updateTraces(scenario, { room, key }) : saved);
     }
     if (traces.length > 0) found.set(scenario.slice(lesson.length + 1), traces);
   }
@@ -121,17 +138,37 @@ export const scenariosWithRuns = (lesson) =>
   storedKeys(`${WORK_KEY}${lesson}/`).map((key) => key.slice(WORK_KEY.length));
 
 /**
- * Return how many of a lesson's scenarios have earned points for which there is no trace any more.
- * @param {string} lesson
- * @param {Map<string, string[]>} traces the result of `collectTraces`
+ * Return the trace from which a room's run can be resumed.
+ * @param {string} scenario
+ * @param {string} room
  */
-export const countLost = (lesson, traces) =>
-  Object.entries(readProgress().scenarios).filter(([scenario, { points }]) =>
-    scenario.startsWith(`${lesson}/`) && points > 0 && !traces.has(scenario.slice(lesson.length + 1))
-  ).length;
+export function traceToResume(scenario, room) {
+  // Up to version 0.11.0, this trace had an item of its own.
+  const { changes, traces = [] } = readRuns(scenario)[room] ?? {};
+  return (changes === undefined && readText(`orbital-raft.run.${scenario}`)) || traces.at(-1);
+}
 
 /**
- * Add the traces of a file to this browser's work. A run that the browser knows already stays as it is.
+ * @param {string} trace
+ * @returns {{lesson: string, room: string, created: number, participant?: string}}
+ */
+export const headerOf = (trace) => JSON.parse(trace.slice(0, trace.indexOf("\n")));
+
+/**
+ * Return a stored item without the learner's name, which runs from a lecture or homework have too.
+ * @param {string} key
+ * @param {string|null} text
+ */
+export function withoutNames(key, text) {
+  if (text === null || !key.includes("/")) return key === NAME_KEY ? null : text;
+  if (!key.startsWith(WORK_KEY)) return null;
+  const runs = Object.entries(readRuns(key.slice(WORK_KEY.length)));
+  const own = runs.filter(([, { traces }]) => !traces.some((trace) => headerOf(trace).participant));
+  return JSON.stringify({ version: VERSION, runs: Object.fromEntries(own) });
+}
+
+/**
+ * Add the traces of a file to this browser's work. They replace older traces of the same run.
  * @param {string[]} traces
  */
 export function adoptTraces(traces) {
@@ -139,12 +176,15 @@ export function adoptTraces(traces) {
   const added = new Map();
   for (const text of traces) {
     const lines = text.trim().split("\n").map((line) => JSON.parse(line));
-    const { lesson: scenario, room } = lines[0];
-    if (readRuns(scenario)[room]) continue;
-    const { run } = added.get(room) ?? { run: structuredClone(EMPTY) };
+    const { lesson: scenario, room, created } = lines[0];
+    const known = readRuns(scenario)[room];
+    if (known?.key || known?.traces.some((trace) => headerOf(trace).created >= created)) continue;
+    const { run } = added.get(room) ?? { run: { ...structuredClone(EMPTY), changes: (known?.changes ?? 0) + 1 } };
     added.set(room, { scenario, run });
     run.traces.push(text);
-    run.shown.push(...lines.find(({ type }) => type === "end")?.skipped?.questions ?? []);
+    const { goals = {}, skipped } = lines.find(({ type }) => type === "end") ?? {};
+    run.met = [...run.met ?? [], ...Object.keys(goals).filter((goal) => !skipped?.goals?.includes(goal))];
+    run.shown.push(...skipped?.questions ?? []);
     for (const { question, choice, correct } of lines.filter(({ type }) => type === "answer")) {
       if (choice && correct === null) run.locked[question] = choice;
       else run.shown.push(question);

@@ -2,9 +2,10 @@
 
 import { readJson, storageTrouble, writeJson } from "../page/storage.js";
 import { t } from "../words/translate.js";
-import { WORK_KEY } from "./progress.js";
+import { readProgress, WORK_KEY } from "./progress.js";
 import { readAttempts } from "./saved_attempts.js";
 import { readRuns, scenariosWithRuns } from "./saved_work.js";
+import { hasServerCopy } from "./server_copy.js";
 
 const KEY = `${WORK_KEY}saved`;
 
@@ -26,7 +27,7 @@ function summarize(scenario) {
  */
 export function stateOfWork(lesson) {
   const hasWork = (/** @type {string} */ scenario) =>
-    Object.values(readRuns(scenario)).some(({ key, traces }) => key || traces.length > 0);
+    summarize(scenario) !== "0,0,0,0" || readProgress().scenarios[scenario]?.points > 0;
   const [scenarios, saved] = [scenariosWithRuns(lesson).filter(hasWork), readJson(KEY)];
   if (scenarios.length === 0) return "none";
   return scenarios.every((each) => saved?.[each] === summarize(each)) ? "saved" : "unsaved";
@@ -41,6 +42,16 @@ export function markAsSaved(lesson, omitted) {
   const scenarios = scenariosWithRuns(lesson).filter((each) => !omitted.has(each.split("/")[1]));
   writeJson(KEY, { ...readJson(KEY), ...Object.fromEntries(scenarios.map((each) => [each, summarize(each)])) });
 }
+
+/** Say where the learner's work is kept, and what loses it. */
+export const describeKeeping = () =>
+  hasServerCopy()
+    ? t(
+      "This browser stores your work, and the server keeps an anonymous copy for a limited time. Deleting cookies and site data, or closing a private window, loses both.",
+    )
+    : t(
+      "Your work is stored only in this browser. Safari deletes it after a week without a visit, and a private window does when you close it.",
+    );
 
 /** Return a warning if the browser has refused to store some work, or else null. */
 export function describeStorageTrouble() {

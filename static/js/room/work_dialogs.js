@@ -1,11 +1,13 @@
 // The dialogs that save a learner's work as one file, and that open such a file again.
 
 /** @import { SavedScenario, SavedWork } from "../generated/saved_work.js" */
+/** @import { WorkFile } from "../input/work_file.js" */
 /** @import { Lab } from "./lab.js" */
 /** @import { Seat } from "./session.js" */
 
-import { ask, onRejection } from "../api/client.js";
+import { onRejection } from "../api/client.js";
 import { workFileName } from "../input/work_file.js";
+import { at } from "../page/base.js";
 import { button, iconButton } from "../page/buttons.js";
 import { showDialog } from "../page/dialog.js";
 import { saveFile } from "../page/download.js";
@@ -13,18 +15,21 @@ import { html, render } from "../page/html.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
 import { shownPoints } from "../words/numbers.js";
 import { t, tc } from "../words/translate.js";
+import { readProgress, saveProgress } from "./progress.js";
+import { packWork, refreshResults } from "./results.js";
 import { addAttempts, readAttempts } from "./saved_attempts.js";
-import { adoptTraces, collectTraces, countLost, readBrowserId, readName, saveName } from "./saved_work.js";
+import {
+  adoptTraces,
+  collectTraces,
+  headerOf,
+  readBrowserId,
+  readName,
+  saveName,
+  scenariosWithRuns,
+} from "./saved_work.js";
 import { enter, NoRoom, openRoom } from "./session.js";
-import { markAsSaved } from "./unsaved_work.js";
-
-/**
- * Send some traces to the server, which replays them and packs them into a file.
- * @param {string[]} traces
- * @param {{name?: string, browser?: string, attempts?: unknown[]}} [more] the rest of the file
- * @returns {Promise<SavedWork>}
- */
-const packWork = (traces, more) => ask("POST", "/saved-work", { traces, ...more });
+import { addNotes, writeNotes } from "./stored_work.js";
+import { describeKeeping, markAsSaved, stateOfWork } from "./unsaved_work.js";
 
 /**
  * Download a file with a student's work, and say what it contains.
@@ -35,12 +40,8 @@ const packWork = (traces, more) => ask("POST", "/saved-work", { traces, ...more 
 function downloadWork(lab, { title, scenarios, page }, name) {
   const file = workFileName(name, title, scenarios);
   saveFile(file, new Blob([page], { type: "text/html" }));
-  const total = (/** @type {"points"|"possible"} */ field) =>
-    shownPoints(scenarios.reduce((sum, each) => sum + each[field], 0));
-  const values = { file, n: scenarios.length, points: total("points"), possible: total("possible") };
-  lab.notify({
-    says: t("“{file}” is saved. It contains {n:scenario|scenarios}, with {points} of {possible} points.", values),
-  });
+  const values = { file, title, n: scenarios.length };
+  lab.notify({ says: t("“{file}” is saved. It contains {n:scenario|scenarios} of “{title}”.", values) });
 }
 
 /**
@@ -71,17 +72,26 @@ function scenarioRow({ points, possible, is_signed }, title, controls) {
 
 /**
  * Say how the learner has done at a scenario's problem, if it has one.
- * @param {string} lesson
  * @param {SavedScenario} scenario
  */
-function problemLine(lesson, { id, has_problem }) {
-  const attempts = readAttempts(`${lesson}/${id}`);
-  const values = { right: attempts.filter(({ correct }) => correct).length, count: attempts.length };
-  const says = attempts.length > 0
-    ? t("Problems: {right} of {count} right", values)
+function problemLine({ problem }) {
+  if (!problem) return null;
+  const { right, answered: count, percent } = problem;
+  const says = count > 0
+    ? t("Problems: {right} of {count} right, which earns {percent}% of their points", { right, count, percent })
     : t("You haven't answered this scenario's problem yet. Problems usually give most of the points.");
-  return has_problem && html`<p class="muted">${says}</p>`;
+  return html`<p class="muted">${says}</p>`;
 }
+
+/**
+ * Return how many of a lesson's scenarios have earned points whose runs are no longer stored.
+ * @param {string} lesson
+ * @param {SavedScenario[]} judged
+ */
+const countLost = (lesson, judged) =>
+  Object.entries(readProgress().scenarios).filter(([scenario, { points }]) =>
+    scenario.startsWith(`${lesson}/`) && points > (judged.find(({ id }) => `${lesson}/${id}` === scenario)?.points ?? 0)
+  ).length;
 
 /**
  * Show what this browser has earned in a lesson, and offer it as one file.
@@ -99,6 +109,7 @@ export async function showSaveDialog(lesson, page, current) {
   let [name, problem, isBusy, lost] = [readName(), "", true, 0];
 
   const chosen = () => work?.scenarios.filter(({ id }) => !omitted.has(id)) ?? [];
+  const chosenRuns = () => chosen().flatMap(({ id }) => traces.get(id) ?? []);
   const draw = () => render(content(), dialog);
 
   /** @param {() => Promise<void>} action */
@@ -115,9 +126,14 @@ export async function showSaveDialog(lesson, page, current) {
     event.preventDefault();
     if (isBusy) return;
     void run(async () => {
-      const attempts = readAttempts(lesson).filter(({ scenario }) => !omitted.has(scenario.split("/")[1]));
-      const runs = chosen().flatMap(({ id }) => traces.get(id) ?? []);
-      const packed = await packWork(runs, { name, browser: readBrowserId(), attempts });
+      const isSaved = (/** @type {string} */ path) => path.startsWith(`${lesson}/`) && !omitted.has(path.split("/")[1]);
+      const attempts = readAttempts(lesson).filter(({ scenario }) => isSaved(scenario));
+      const packed = await packWork(chosenRuns(), {
+        name,
+        browser: readBrowserId(),
+        attempts,
+        notes: writeNotes(isSaved),
+      });
       saveName(name.trim());
       dialog.close();
       markAsSaved(lesson, omitted);
@@ -132,7 +148,7 @@ export async function showSaveDialog(lesson, page, current) {
       draw();
     };
     const box = html`<input type="checkbox" .checked="${!omitted.has(scenario.id)}" @change="${toggle}">`;
-    return scenarioRow(scenario, html`<label>${box}${scenario.title}</label>`, problemLine(lesson, scenario));
+    return scenarioRow(scenario, html`<label>${box}${scenario.title}</label>`, problemLine(scenario));
   }
 
   /** @param {InputEvent & {currentTarget: HTMLInputElement}} event */
@@ -147,16 +163,21 @@ export async function showSaveDialog(lesson, page, current) {
   }
 
   function content() {
-    const file = work && chosen().length > 0 && workFileName(name, work.title, chosen());
+    const file = work && chosenRuns().length > 0 && workFileName(name, work.title, chosen());
     const status = work ? "" : isBusy ? t("Adding up your points…") : problem ? "" : t("There is nothing to save yet.");
     return html`
       <form @submit="${save}">
         ${heading(t("Save my work"), () => dialog.close())}
-        <p>${t(
-          "The file contains everything you've earned in this browser, no matter which step is on screen.",
-        )}</p>
+        ${work && html`<p>${
+          t(
+            "The file contains all your work on “{title}”, no matter which step is on screen, and your practice results. Each other lesson needs its own file.",
+            { title: work.title },
+          )
+        }</p>`}
         <p class="muted" role="status" ?hidden="${!status}">${status}</p>
         ${work && html`<ul aria-label="${t("Scenarios in the file")}">${work.scenarios.map(choice)}</ul>`}
+        ${work?.scenarios.some(({ points, possible }) => points < possible) &&
+          html`<p><a href="${at(`/recap/${lesson}`)}">${t("See which points are missing")}</a></p>`}
         ${lost > 0 &&
           html`<p role="alert">${
             t(
@@ -171,9 +192,7 @@ export async function showSaveDialog(lesson, page, current) {
         </label>
         <p class="muted file-name" ?hidden="${!file || !name.trim()}">${file &&
           t("Hand in “{file}” as is.", { file })}</p>
-        <p class="muted">${t(
-          "Your work is stored only in this browser, and Safari deletes it after a week without a visit.",
-        )}</p>
+        <p class="muted">${describeKeeping()}</p>
         <p class="muted">${t(
           "If your instructor gave you an address, use that site. Work done anywhere else might not count.",
         )}</p>
@@ -190,8 +209,8 @@ export async function showSaveDialog(lesson, page, current) {
   const dialog = showDialog("saved-work", content());
   await run(async () => {
     traces = await collectTraces(lesson, current);
-    lost = countLost(lesson, traces);
     if (traces.size > 0) work = await packWork([...traces.values()].flat(), { attempts: readAttempts(lesson) });
+    lost = countLost(lesson, work?.scenarios ?? []);
   });
 }
 
@@ -211,39 +230,67 @@ export function saveFromLab(lab, seat) {
 }
 
 /**
- * Show what a file contains, and offer to watch or to continue each of its scenarios.
- * @param {{name: string, traces: string[], attempts?: unknown}} file
- * @param {(says: string) => void} failed
+ * Add everything in a file to this browser's work.
+ * @param {WorkFile} file
+ * @param {SavedWork} work
  */
-export async function showWorkFile({ name, traces, attempts }, failed) {
+async function adopt({ name, traces, attempts, notes }, { lesson, scenarios }) {
+  const isAllSaved = stateOfWork(lesson) !== "unsaved";
+  const earlier = scenariosWithRuns(lesson).map((scenario) => scenario.split("/")[1]);
+  // Files without notes are from earlier versions, which put a run's best trace first.
+  adoptTraces(addNotes(notes) ? traces : traces.toReversed());
+  addAttempts(attempts);
+  const solved = scenarios.flatMap(({ id, problem }) => problem?.right ? `${lesson}/${id}` : []);
+  saveProgress((progress) => ({ ...progress, challenges: [...new Set([...progress.challenges, ...solved])] }));
+  if (name) saveName(name);
+  markAsSaved(lesson, new Set(isAllSaved ? [] : earlier));
+  await refreshResults(lesson);
+}
+
+/**
+ * Show what a file contains. Offer to add it to this browser's work, and to watch or continue each of its scenarios.
+ * @param {WorkFile} file
+ * @param {(says: string) => void} failed
+ * @param {(says: string) => void} added
+ */
+export async function showWorkFile(file, failed, added) {
+  const { name, traces, attempts } = file;
   await onRejection(async () => {
-    const [work] = await Promise.all([packWork(traces), fetchSheet("saved_work")]);
+    const [work] = await Promise.all([packWork(traces, { attempts }), fetchSheet("saved_work")]);
 
     /**
-     * @param {SavedScenario} scenario
+     * @param {string} scenario
+     * @param {string} trace
      * @param {boolean} resume
      */
-    async function open({ id, trace }, resume) {
+    async function open(scenario, trace, resume) {
       try {
-        const seat = await openRoom({ trace: traces[trace], resume });
-        if (resume) adoptTraces(traces);
-        if (resume) addAttempts(attempts);
-        if (resume && name) saveName(name);
-        enter(seat, resume ? { lesson: work.lesson, scenario: id } : undefined);
+        if (resume) await adopt(file, work);
+        const last = resume && readProgress().scenarios[`${work.lesson}/${scenario}`]?.seat?.room;
+        const own = last && file.notes ? traces.findLast((each) => headerOf(each).room === last) : undefined;
+        enter(await openRoom({ trace: own ?? trace, resume }), resume ? { lesson: work.lesson, scenario } : undefined);
       } catch (error) {
         if (!(error instanceof NoRoom)) throw error;
         render(content(error.message), dialog);
       }
     }
 
+    async function add() {
+      await adopt(file, work);
+      dialog.close();
+      added(t("Your work on “{title}” is back in this browser.", { title: work.title }));
+    }
+
     /** @param {SavedScenario} scenario */
     function row(scenario) {
-      const options = { look: "sm", subject: scenario.title };
-      const buttons = [
-        button(tc("saved work", "Watch"), () => open(scenario, false), options),
-        button(tc("saved work", "Continue"), () => open(scenario, true), options),
+      const { id, title, trace, problem } = scenario;
+      const options = { look: "sm", subject: title };
+      const buttons = trace !== null && [
+        button(tc("saved work", "Watch"), () => open(id, traces[trace], false), options),
+        button(tc("saved work", "Continue"), () => open(id, traces[trace], true), options),
       ];
-      return scenarioRow(scenario, html`<span>${scenario.title}</span>`, html`<span class="ways">${buttons}</span>`);
+      const more = html`<span class="ways">${buttons}</span>${Boolean(problem?.answered) && problemLine(scenario)}`;
+      return scenarioRow(scenario, html`<span>${title}</span>`, more);
     }
 
     const content = (problem = "") =>
@@ -252,6 +299,7 @@ export async function showWorkFile({ name, traces, attempts }, failed) {
         <ul>${work.scenarios.map(row)}</ul>
         <p class="muted">${t("If you continue, everything in this file is added to your work in this browser.")}</p>
         <p role="alert" ?hidden="${!problem}">${problem}</p>
+        <footer role="none">${button(t("Add all to my work"), add, { look: "primary" })}</footer>
       `;
     const dialog = showDialog("saved-work", content());
   }, (error) => failed(error.fullMessage));

@@ -5,7 +5,8 @@ import { classes, html, render } from "../page/html.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
 import { listenToTrouble } from "../page/storage.js";
 import { t } from "../words/translate.js";
-import { describeStorageTrouble, stateOfWork } from "./unsaved_work.js";
+import { hasServerCopy } from "./server_copy.js";
+import { describeKeeping, describeStorageTrouble, stateOfWork } from "./unsaved_work.js";
 
 /** @type {Promise<void>|undefined} */
 let sheet;
@@ -26,9 +27,10 @@ export async function showWorkOffers() {
       ? t("Your work on “{title}” is saved in a file.", { title })
       : t("You have work on “{title}” that isn't saved in a file yet.", { title });
     const trouble = describeStorageTrouble();
+    const risk = state === "unsaved" && !trouble && !hasServerCopy() && ` ${describeKeeping()}`;
     const content = html`
       <div class="${classes("work-offer", state)}">
-        <p role="status">${says}${trouble && html`${" "}<b>${trouble}</b>`}</p>
+        <p role="status">${says}${risk}${trouble && html`${" "}<b>${trouble}</b>`}</p>
         ${button(t("Save my work…"), () => save(lesson), { icon: "download", subject: title })}
       </div>
     `;

@@ -38,8 +38,6 @@ export function saveFoundRule(lesson, round, option) {
   save(KEY, JSON.stringify({ ...readChoices(), [keyOf(lesson, round)]: option }));
 }
 
-export const clearFoundRules = () => save(KEY, null);
-
 /**
  * Return the ID of the repair that the learner has found in a round, or undefined.
  * @param {string} lesson

@@ -316,7 +316,7 @@
  *   {type: "menu", target: MenuTarget, at: Anchor, isFull?: boolean} | {type: "export", format: FileFormat} |
  *   {type: "copy_link"} | {type: "embed"} |
  *   {type: "pick_file"} | {type: "begin_anew"} | {type: "save_work"} |
- *   {type: "open_work", file: {name: string, traces: string[], attempts?: unknown}, failed: (says: string) => void} |
+ *   {type: "open_work", file: import("../input/work_file.js").WorkFile, failed: (says: string) => void} |
  *   {type: "open", wanted: Record<string, string>, failed: (says: string) => void} |
  *   {type: "open_log", file: File, failed: (says: string) => void} | {type: "theme"} | {type: "help"} |
  *   {type: "palette"} | {type: "describe"} | {type: "projector"} | {type: "keys", on: boolean} |

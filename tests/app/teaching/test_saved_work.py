@@ -9,6 +9,7 @@ from zipfile import ZipFile
 
 import pytest
 
+from app.cli import main
 from tests.app.classmates import LESSON, SCENARIO, instructor, person
 from tests.app.homework import begin, enter, scores, set_homework, work
 from tests.app.released_program import check_out_release
@@ -31,6 +32,7 @@ class LoneStudent(Wanderer):
 
     def __init__(self, served, scenario=SCENARIO, seed=0):
         self.keys, self.runs, self.saved_points = {}, {}, []
+        self.from_files, self.is_finished = [], False
         super().__init__(person(served), scenario, seed)
 
     def take_seat(self, anew=False):
@@ -45,6 +47,7 @@ class LoneStudent(Wanderer):
         shown, locked = self.runs.setdefault(room, (set(), {}))
         if frame["type"] == "goals":
             shown.update(frame["shown_outcomes"])
+            self.is_finished |= frame["step"] == len(self.scenario.steps)
         if frame["type"] == "question" and frame["chosen"] is not None and not frame["is_skipped"]:
             locked.setdefault(frame["id"], frame["chosen"])
 
@@ -61,12 +64,38 @@ class LoneStudent(Wanderer):
     @property
     def traces(self):
         rooms = (self.person.ask("GET", f"/api/rooms/{room}/work?key={key}") for room, key in self.keys.items())
-        return [trace for each in rooms for trace in each["traces"]]
+        return [*self.from_files, *(trace for each in rooms for trace in each["traces"])]
+
+    def do_and_check(self, action, *arguments, tab=-1):
+        """Make a move, and compare the results that the pages show with what the lab has said."""
+        self.__class__.do(self, action, *arguments, tab=tab)
+        self.hand_in()
+
+    def move_to_another_browser(self):
+        """Keep only the saved file, and continue with its last trace."""
+        if traces := self.traces:
+            before = self.tabs[-1]
+            own = self.person.ask("GET", f"/api/rooms/{before.room.id}/work?key={self.keys[before.room.id]}")["traces"]
+            self.from_files, self.keys, self.tabs, self.person = traces, {}, [], person(self.served)
+            if own:
+                opened = self.person.ask("POST", "/api/rooms", {"trace": own[-1], "resume": True}, 201)
+                self.keys[opened["room"]] = opened["control"]
+                self.in_time += [(opened["room"], each) for room, each in self.in_time if room == before.room.id]
+            self.open_tab()
+            latest = before.guide.progress(before.room.session.timeline.branches[before.guide.visited.latest])
+            assert not own or self.tabs[-1].progress.step == latest.step
 
     def hand_in(self):
         if traces := self.traces:
             [saved] = save(self.person, traces)["scenarios"]
             assert (saved["points"], saved["is_signed"]) == (self.points, True)
+            assert (set(saved["met"]), saved["is_finished"]) == (self.goals, self.is_finished)
+            results = {question: each["result"] for question, each in saved["questions"].items()}
+            assert {question: each == "right" for question, each in results.items() if each in ("right", "wrong")} == (
+                self.verdicts
+            )
+            lost = sum(each["lost"] for each in [*saved["questions"].values(), *saved["missed_goals"]])
+            assert saved["points"] + lost == saved["possible"], "each missing point has a reason"
             self.saved_points.append(saved["points"])
 
 
@@ -128,6 +157,34 @@ def test_the_points_of_the_file_never_fall_and_all_graders_agree(served, seed, t
     assert {name: result["score"] for name, result in run_together(autograders).items()} == totals
 
 
+@pytest.mark.usefixtures("replay_cache")
+@pytest.mark.ci_sample("0", "1")
+@pytest.mark.parametrize("seed", range(30))
+def test_after_each_move_the_results_are_what_the_lab_has_said(served, seed):
+    student = LoneStudent(served, SCENARIOS[seed % len(SCENARIOS)], seed)
+    student.do = student.do_and_check
+    for _ in range(4):
+        student.wander(student.dice.randrange(2, 7))
+        student.dice.choice([student.start_over, student.move_to_another_browser, student.move_to_another_browser])()
+        student.hand_in()
+
+
+@pytest.mark.parametrize("results", [(1,), (0, 1), (0, 1, 1), (0, 0, 1, 1), (1, 0, 0)], ids=str)
+def test_the_credit_for_a_problem_is_the_graders(served, results, tmp_path, capsys):
+    student = LoneStudent(served)
+    student.do(student.play)
+    made = [attempt(seed) if is_right else attempt(seed, lambda *_: {}) for seed, is_right in enumerate(results)]
+    attempts = [asdict(each) | {"correct": bool(is_right)} for each, is_right in zip(made, results, strict=True)]
+    saved = save(student.person, student.traces, "Ada", attempts=attempts)
+    (tmp_path / "Ada.html").write_text(saved["page"], encoding="utf-8")
+    options = f"--scenarios={SCENARIO}", "--problems=100", "--unsigned=100", "--format=totals-csv"
+    assert main(["grade", str(tmp_path / "Ada.html"), *options]) == 0
+    [own], [without_runs] = saved["scenarios"], save(student.person, [], attempts=attempts)["scenarios"]
+    assert own["problem"] == without_runs["problem"]
+    *_, points, possible = capsys.readouterr().out.split(",")
+    assert own["problem"]["percent"] == 100 * float(points) / float(possible)
+
+
 def test_the_file_says_what_it_contains_and_never_signs_a_name_or_an_edit(served):
     student = LoneStudent(served)
     assert student.traces == [], "a room without work has nothing to hand in"
@@ -142,7 +199,7 @@ def test_the_file_says_what_it_contains_and_never_signs_a_name_or_an_edit(served
     choice = student.first_choices["what-a-timeout-does"]
     [edited] = save(student.person, [trace.replace(f'"choice":"{choice}"', '"choice":"stands"')])["scenarios"]
     assert not edited["is_signed"]
-    for traces, code in (([], "bad_body"), (["{}"], "no_work"), ([trace[:-150]], "bad_trace")):
+    for traces, code in (([], "no_work"), (["{}"], "no_work"), ([trace[:-150]], "bad_trace")):
         assert student.person.refused("POST", "/api/saved-work", {"traces": traces}) == (422, code)
 
 

@@ -15,7 +15,9 @@ from tests.grading.gradescope import Autograder
 from tests.grading.sessions import assignment, the_scenario
 
 LESSON, FLP = "why-consensus-is-hard", "you-are-the-network"
-POINTS = "Object.values(JSON.parse(localStorage['orbital-raft.progress']).scenarios)[0].points"
+HAS_POINTS = (
+    "(points) => Object.values(JSON.parse(localStorage['orbital-raft.progress']).scenarios)[0].points === points"
+)
 
 
 def play_the_game(page):
@@ -43,7 +45,7 @@ def test_the_saved_work_of_the_game_on_flp_earns_the_points_of_the_lab(new_conte
         step += wanted == "next"
         if (wanted, step) == ("next", 3):
             play_the_game(page)
-    assert page.evaluate(POINTS) == 13
+    page.wait_for_function(HAS_POINTS, arg=13)
 
     (tmp_path / "gradescope").mkdir()
     autograder = Autograder(tmp_path / "gradescope", grade_package(assignment(LESSON).with_unsigned(100)))
@@ -107,6 +109,8 @@ def test_the_first_answer_survives_a_reload_starting_over_and_a_move_to_another_
     dialog = page.get_by_role("dialog", name="Ada: The Raft algorithm")
     expect(dialog).to_contain_text("1 of 15 points")
     dialog.get_by_role("button", name="Continue: Leader election").click()
+    expect(lab.lesson).to_contain_text("You said: “S5 steps down, because S4 has the earlier term”")
+    lab.lesson.locator(".predict.open .predict-f > .primary").click()
     expect(lab.lesson.locator(".act.next")).to_have_text("Resume the frozen server")
     while (wanted := reader.next_input()) != "end":
         reader.press(wanted)
@@ -133,10 +137,43 @@ def test_the_first_answer_survives_a_reload_starting_over_and_a_move_to_another_
         ProblemPage.of_challenge(page, the_scenario("the-raft-algorithm", "an-election").challenge).solve()
         page.get_by_role("link", name="Try another problem").click()
     page.get_by_role("button", name="Save my work").click()
-    file = save_as(lab, "Ada", "Problems: 2 of 2 right", tmp_path)
+    file = save_as(lab, "Ada", "Problems: 1 of 1 right, which earns 100% of their points", tmp_path)
     options = "--data-dir", str(server.data), "--scenarios=an-election", "--format=totals-csv"
     assert main(["grade", str(file), *options, "--out", str(tmp_path / "grades.csv")]) == 0, "all of it is signed"
     assert (tmp_path / "grades.csv").read_text(encoding="utf-8").endswith(",63,75\n")
+
+
+def test_a_file_from_the_middle_of_an_action_continues_into_the_lessons_run(new_context, server, tmp_path):
+    page = new_context(1280, 720, reduced_motion="reduce").new_page()
+    lab, reader = Lab(page).open(f"{server.url}/lab?lesson={LESSON}&scenario=the-runbook&step=4"), Reader(page, "0==")
+    assert reader.next_input() == "action"
+    reader.press("action")
+    assert reader.next_input() == "answer"
+    page.goto(server.url)
+    page.get_by_role("button", name="Save my work").click()
+    file = save_as(lab, "Ada", "all your work on “Why consensus is hard”", tmp_path)
+
+    page = new_context(390, 844, reduced_motion="reduce").new_page()
+    page.goto(server.url)
+    with page.expect_file_chooser() as chooser:
+        page.get_by_role("button", name="Open a saved file").click()
+    chooser.value.set_files(file)
+    page.get_by_role("button", name="Continue: Manual failover").click()
+    Lab(page).ready()
+    lab, reader, scenario = Lab(page), Reader(page, "0=="), the_scenario(LESSON, "the-runbook")
+    for question in ("how-many", "unheard"):
+        while (wanted := reader.next_input()) != "answer":
+            reader.press(wanted)
+        reader.answer(scenario.question(question))
+    while (wanted := reader.next_input()) != "next":
+        reader.press(wanted)
+    expect(lab.lesson).to_contain_text("You were right")
+
+    page.goto(f"{server.url}/recap/{LESSON}")
+    row = page.locator("[data-scenario-id$=the-runbook]")
+    expect(row).to_contain_text(
+        re.compile(r"In progress · 6 of 15 points.*Step 2: skipped · Missing points: \d", re.DOTALL)
+    )
 
 
 def test_a_full_storage_is_reported_and_the_work_can_still_be_saved(new_context, server, tmp_path):
@@ -148,7 +185,7 @@ def test_a_full_storage_is_reported_and_the_work_can_still_be_saved(new_context,
     reader.answer(next(iter(the_scenario("the-raft-algorithm", "an-election").questions)))
     expect(lab.notices).to_contain_text("This browser's storage is full")
     lab.notices.get_by_role("button", name="Save my work").click()
-    expect(page.get_by_role("dialog")).to_contain_text("Safari deletes it after a week")
+    expect(page.get_by_role("dialog")).to_contain_text("closing a private window")
     page.get_by_role("button", name="Save the file").click()
     expect(page.get_by_label("Your name")).to_be_focused()
     assert save_as(lab, "Ada", "of 15 points", tmp_path).name == "Ada - Leader election.html"

@@ -41,9 +41,9 @@ def test_a_lesson_resumes_where_it_was_left(page: Page, server: Server) -> None:
 def test_a_lesson_resumes_after_a_server_restart(page: Page, tmp_path: Path, watch: Watch) -> None:
     first = Server(tmp_path)
     lab = Lab(page).open(f"{first.url}{ELECTION}")
-    with page.expect_response(re.compile("/trace")):
-        take_first_step(lab)
-    page.wait_for_function("Object.keys(localStorage).some((key) => key.startsWith('orbital-raft.run.'))")
+    take_first_step(lab)
+    runs = "JSON.parse(localStorage['orbital-raft.work.the-raft-algorithm/an-election']).runs"
+    page.wait_for_function(f"() => Object.values({runs}).every(({{ key }}) => !key)")
     # A page that loads anything while the server is down would log errors.
     page.goto("about:blank")
     first.stop()
@@ -118,6 +118,12 @@ def test_watching_stores_no_progress(new_context: NewContext, kinds: Server) -> 
     lab = Lab(watcher).open(f"{kinds.url}/lab#room={opened['room']}&key={opened['watch']}")
     expect(lab.lesson.get_by_role("heading", name="A number")).to_be_visible()
     assert watcher.evaluate("localStorage.getItem('orbital-raft.progress')") is None
+
+
+def test_a_first_step_that_plays_by_itself_is_no_progress(page: Page, server: Server) -> None:
+    lab = Lab(page).open(f"{server.url}/lab?lesson=first-steps&scenario=your-first-cluster")
+    expect(lab.lesson.locator(".btn.next.ready")).to_be_visible()
+    assert page.evaluate("Object.keys(localStorage).filter((key) => /progress|work/.test(key))") == []
 
 
 def test_invalid_stored_progress_is_ignored(page: Page, server: Server) -> None:

@@ -3,7 +3,8 @@
 import { html, render } from "../../page/html.js";
 import { linkButton } from "../../page/buttons.js";
 import { completion, listenToProgress, readProgress, saveProgress } from "../../room/progress.js";
-import { addAttempts, lastSignature, readAttempts } from "../../room/saved_attempts.js";
+import { isOutdated, refreshResults } from "../../room/results.js";
+import { addAttempts, lastSignature } from "../../room/saved_attempts.js";
 import { showWorkOffers } from "../../room/work_offer.js";
 import { t } from "../../words/translate.js";
 import { loadAttempt } from "./attempt.js";
@@ -12,7 +13,7 @@ import { achievement, nextLink } from "./footer.js";
 const container = /** @type {HTMLElement} */ (document.getElementById("problem"));
 const note = /** @type {HTMLElement} */ (document.getElementById("note"));
 const { scenarioId = "", type = "", level, topic } = container.dataset;
-const [needed, tries] = [Number(container.dataset.needed), Number(container.dataset.tries)];
+const [lesson] = scenarioId.split("/");
 // The page of a class or homework has none of these.
 const status = document.getElementById("completion");
 const [replay, onward] = ["replay", "onward"].map((
@@ -36,9 +37,9 @@ function showCompletion() {
 
 /** Say what is missing for full points, if the first attempt was wrong and another can still earn them. */
 function missingForPoints() {
-  const attempts = readAttempts(scenarioId);
-  const right = attempts.filter(({ correct }) => correct).length;
-  if (!status || attempts[0]?.correct !== false || attempts.length >= tries || right >= needed) return null;
+  const problem = !isOutdated(scenarioId) && readProgress().scenarios[scenarioId]?.problem;
+  if (!status || !problem || !problem.is_open || problem.answered === 0) return null;
+  const { needed, tries, right } = problem;
   const says = t(
     "If you hand in your work, full credit now requires {needed:right answer|right answers} in your first {tries} problems. You have {right}.",
     { needed, tries, right },
@@ -65,6 +66,7 @@ function nextLinks(_key, correct) {
 }
 
 showCompletion();
+if (status) void refreshResults(lesson);
 listenToProgress(showCompletion);
 addEventListener("pageshow", showCompletion);
 await loadAttempt(container, {
@@ -83,13 +85,13 @@ await loadAttempt(container, {
       : "";
   },
   work: status ? () => ({ scenario: scenarioId, previous: lastSignature(scenarioId) }) : undefined,
-  onResult({ correct, attempt }) {
+  async onResult({ correct, attempt }) {
     if (attempt) addAttempts([attempt]);
     if (correct) {
       saveProgress((progress) => ({ ...progress, challenges: [...new Set([...progress.challenges, scenarioId])] }));
     }
-    showCompletion();
     void showWorkOffers();
+    if (status) await refreshResults(lesson);
   },
   footer: nextLinks,
 });

@@ -67,6 +67,7 @@ from app.teaching.lti.connections import Connections
 from app.teaching.lti.grade_sync import GradeSync
 from app.teaching.lti.tool import Tool
 from app.teaching.lti.upgrade import Upgrade
+from app.teaching.routes.browser_session import session_router
 from app.teaching.routes.course_pages import course_pages_router
 from app.teaching.routes.courses import ROUTERS as COURSE_ROUTERS
 from app.teaching.routes.homework import instructor, student
@@ -259,6 +260,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
     if context.settings.authoring:
         yield authoring_router(context)
     yield own_raft_router(context)
+    yield session_router(context)
     for router in (*join.ROUTERS, *control.ROUTERS, *exports.ROUTERS, lecture_socket_router):
         yield router(context, context.lectures)
     for each in (*student.ROUTERS, *instructor.ROUTERS, *COURSE_ROUTERS, *LTI_ROUTERS, *LEGACY_ROUTERS):

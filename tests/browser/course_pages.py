@@ -32,6 +32,12 @@ def submit_dialog(page: Page, button: str, **fields: str) -> None:
     expect(dialog).to_have_count(0)
 
 
+def sign_out(page: Page) -> None:
+    page.get_by_role("button", name="Sign out").click()
+    with page.expect_event("load"):
+        page.get_by_role("dialog").get_by_role("button", name="Sign out").click()
+
+
 def accept_preview(page: Page, watch, title: str) -> None:
     """Apply the change whose preview has this title. The server sent the preview as a refusal."""
     button = page.get_by_role("dialog", name=title).get_by_role("button", name="Apply")
@@ -100,6 +106,11 @@ class StaffPage(CoursePage):
 
 class StudentPage(CoursePage):
     """A student's own page."""
+
+    def enter_id(self, identifier: str) -> None:
+        self.page.get_by_role("textbox", name="Your student ID").fill(identifier)
+        self.press("Enter the course")
+        expect(self.page.locator(".course-you")).to_be_visible()
 
     def identify(self, label: str) -> None:
         """Pick a name. A namesake, such as "Wei Zhang (1001)", then enters their ID."""

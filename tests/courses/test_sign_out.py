@@ -4,6 +4,7 @@ import pytest
 
 from app.teaching.courses.records import StudentReleased
 from app.teaching.homework.session import HomeworkSession
+from app.teaching.routes.browser_session import MAX_DELETIONS
 from tests.app.classmates import SCENARIO, act, person, presenter, student
 from tests.app.homework import begin, set_homework
 from tests.courses.term import ROSTER, move
@@ -151,3 +152,21 @@ def test_a_former_presenter_of_any_class_cannot_watch_students(action, body, ser
     owner.served.stop()
     owner = move(owner, serve())
     assert (is_valid(owner, seat), is_valid(owner, owner.whole()["rows"][0]["seat"])) == (False, True)
+
+
+def test_a_browser_signs_out_of_everything_and_keeps_its_other_cookies(term):
+    admin, lectures = term.admin, []
+    for number in range(MAX_DELETIONS):
+        lectures.append(admin.ask("POST", "/api/classes", {"title": f"Week {number}", "name": "N"}, 201)["class"])
+    homework = set_homework(admin)
+    admin.ask("POST", "/api/homework/begin", {"code": homework["code"], "identity": "Ada"}, 201)
+    admin.ask("POST", f"{term.path}/me", {"identity": "Ada Lovelace"}, 201)
+    admin.client.cookies.set("orbital-other", "kept")
+    assert admin.ask("GET", "/api/session") == {"sign_ins": MAX_DELETIONS + 4, "user": None}
+
+    assert [admin.ask("DELETE", "/api/session")["sign_ins"] for _ in range(2)] == [4, 0]
+    assert dict(admin.client.cookies) == {"orbital-other": "kept"}
+    paths = [term.path, f"{term.path}/me", "/api/classes", f"/api/homework/{homework['homework']}"]
+    for path in (*paths, *(f"/api/classes/{each}" for each in lectures)):
+        assert admin.client.get(path).status_code in (401, 403)
+    term.owner.ask("GET", term.path)

@@ -15,6 +15,14 @@ from starlette.responses import Response
 from app.common.security import Signer, same_token
 
 INSTRUCTOR_COOKIE: Final = "orbital-instructor"
+IDENTITY_COOKIES: Final = (
+    INSTRUCTOR_COOKIE,
+    "orbital-staff-",
+    "orbital-student-",
+    "orbital-class-",
+    "orbital-homework-",
+)
+"""The prefixes of the cookies that sign somebody in."""
 TOKEN: Final = b"orbital token\n"
 SEAT: Final = b"orbital seat\n"
 """Prefixes of signed data, so that a signature for one purpose is invalid for another."""
@@ -107,6 +115,15 @@ def _partition(response: Response) -> None:
 def _path_of(request: Request) -> str:
     """Return the cookie path, which excludes other applications on the same host."""
     return request.scope.get("root_path") or "/"
+
+
+def identity_cookies(connection: HTTPConnection) -> list[str]:
+    """Return the names of the cookies with which a client is signed in."""
+    return [
+        name
+        for name in connection.cookies
+        if name.startswith(IDENTITY_COOKIES) and name.replace("-", "").isalnum() and name.isascii()
+    ]
 
 
 def read_cookie(connection: HTTPConnection, cookie: str) -> str:

@@ -11,6 +11,7 @@ import { forgetWork, keepServerCopy } from "../room/server_copy.js";
 import { showWorkOffers } from "../room/work_offer.js";
 import { currentTheme, rememberTheme } from "../page/shell.js";
 import { listenToPractice, readPractice } from "../practice/progress.js";
+import { listenToSignOut } from "../page/signed_out.js";
 import { readSyllabus, showStandings } from "../practice/standings.js";
 import { t } from "../words/translate.js";
 
@@ -201,6 +202,7 @@ function listen() {
   listenToProgress(showProgress);
   listenToPractice(showProgress);
   listenToLanguage();
+  listenToSignOut();
   // Refresh when the browser restores the page after Back.
   addEventListener("pageshow", showProgress);
 }

@@ -22,6 +22,7 @@ import {
 } from "../room/session.js";
 import { at } from "../page/base.js";
 import { listenToLanguage } from "../page/language.js";
+import { listenToSignOut } from "../page/signed_out.js";
 import { offerLanguage } from "../room/reopening.js";
 import { keepServerCopy } from "../room/server_copy.js";
 import { setRulesLoader } from "../raft/rulebook.js";
@@ -83,6 +84,12 @@ async function loadDemonstration(seat) {
   if (!/^\d{1,9}$/.test(start)) return null;
   seat.at = Number(start);
   return await (await import("../practice/show_me.js")).createDemonstration(landmark("lesson"), seat.room, seat.at);
+}
+
+/** Return the seat for watching a student's run in a lecture, if the URL names one. */
+async function loadWatchedSeat() {
+  const wanted = new URLSearchParams(location.search).get("watch");
+  return wanted ? await (await import("../teaching/lectures/watching.js")).seatToWatch(wanted) : null;
 }
 
 /** Open the room and the panel for a chapter's figure, if the URL names one. */
@@ -151,13 +158,15 @@ async function start() {
     return void frameElement.dispatchEvent(new Event("restart"));
   }
   listenToLanguage();
+  listenToSignOut();
   setRulesLoader(fetchRules);
   setTrialsLoader(fetchTrials);
   try {
     const [attending] = await Promise.all([attend(), keepServerCopy()]);
     const figure = attending ? null : await loadFigure();
+    const watched = await loadWatchedSeat();
     /** @type {Seat} */
-    const seat = attending?.seat ?? figure?.seat ?? await takeSeat();
+    const seat = attending?.seat ?? figure?.seat ?? watched ?? await takeSeat();
     const demonstration = figure?.panel ?? await loadDemonstration(seat);
     const startLogs = demonstration || attending
       ? null
@@ -172,7 +181,7 @@ async function start() {
     listenToDrops(lab.send);
     pauseWhileHidden(lab);
     // A class URL contains no room ID.
-    if (!attending) reloadOnRoomChange(seat);
+    if (!attending && !watched) reloadOnRoomChange(seat);
     if (seat.resumed) {
       lab.notify({ says: t("You're back where you left off."), action: { says: t("Start over"), does: beginAnew } });
     }

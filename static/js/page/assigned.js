@@ -18,6 +18,8 @@ function read() {
 /** @param {Assigned[]} all */
 const save = (all) => void writeJson(KEY, all);
 
+export const forgetAllAssigned = () => save([]);
+
 /** @param {string} id */
 export const forgetAssigned = (id) => save(read().filter((each) => each.id !== id));
 

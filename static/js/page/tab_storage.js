@@ -13,6 +13,17 @@ export function readFromTab(name) {
   }
 }
 
+/** @param {string} prefix of the names to delete */
+export function forgetInTab(prefix) {
+  try {
+    for (const key of Object.keys(sessionStorage)) {
+      if (key.startsWith(`orbital-raft.${prefix}`)) sessionStorage.removeItem(key);
+    }
+  } catch {
+    // Storage is disabled.
+  }
+}
+
 /**
  * @param {string} name
  * @param {unknown} value

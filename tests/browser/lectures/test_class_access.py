@@ -95,7 +95,7 @@ def test_students_and_strangers_cannot_open_the_dashboard(
     expect(amara.standing("Following Dr. Okafor")).to_be_visible()
     stranger = new_context().new_page()
     stranger.goto(page.url)
-    expect(stranger.get_by_role("heading", name="Someone else is running this lecture")).to_be_visible()
+    expect(stranger.get_by_role("heading", name="You aren't signed in to this lecture")).to_be_visible()
     stranger.goto(amara.page.url)
     expect(stranger.get_by_text("You're not in this lecture")).to_be_visible()
     expect(stranger.get_by_role("link", name="Join a lecture")).to_have_attribute("href", "/join")

@@ -11,8 +11,11 @@ from app.checking.own_raft.stage import STAGES
 from app.cli import main
 from tests.browser.axe import violations
 from tests.browser.conftest import Server, Watch
+from tests.browser.course_pages import StudentPage, sign_out
+from tests.browser.course_states import create_course
 from tests.browser.lab import Lab
 from tests.browser.site import REACHED_NOTHING, READY, START_MS, built_site, host, open_context, reaching_out  # noqa: F401 - fixtures
+from tests.browser.states import Visitor
 from tests.browser.windows import KINDS
 from tests.own_raft.faults import FAULTS, WHOLE, on_starter, source
 
@@ -297,6 +300,29 @@ def test_a_server_offers_the_page_and_the_code_cannot_reach_it(browser, built_si
     requests = (tmp_path / "journal").read_text()
     assert "/own-raft" in requests
     assert "from-student" not in requests
+
+
+def test_code_leaves_the_screen_with_its_author_and_comes_back_with_them(browser, built_site, tmp_path):
+    server = Server(tmp_path, "--site-dir", built_site)
+    try:
+        with open_context(browser, Watch()) as context:
+            student = StudentPage(context.new_page())
+            course = f"/courses/{create_course(Visitor(student.page, server))}"
+            student.page.goto(f"{server.url}{course}/me")
+            student.identify("Amara Diallo")
+            link = context.request.get(f"{server.url}/api{course}/me/link").json()["path"]
+            editor = Editor(context.new_page(), f"{server.url}/own-raft")
+            editor.write("# by Amara")
+            code = editor.page.locator("#source")
+
+            sign_out(student.page)
+            expect(code).to_have_js_property("value", STARTER)
+            student.identify("Ben Kowalski")
+            editor.write("# by Ben")
+            student.page.goto(server.url + link)
+            expect(code).to_have_js_property("value", "# by Amara")
+    finally:
+        server.stop()
 
 
 def test_without_a_site_the_capstone_says_how_to_get_the_editor(page, server):

@@ -7,15 +7,15 @@ import { t } from "../../words/translate.js";
 
 /** @typedef {{code: string, replaced_ms: number}} Version */
 
-const KEY = "orbital-raft.own-raft.earlier";
 const MAX_VERSIONS = 10;
 
 /**
  * Return the versions, the newest first.
+ * @param {string} key
  * @returns {Version[]}
  */
-function read() {
-  const versions = readJson(KEY);
+function read(key) {
+  const versions = readJson(key);
   return Array.isArray(versions) ? versions.filter((each) => typeof each?.code === "string") : [];
 }
 
@@ -28,16 +28,18 @@ function label({ code, replaced_ms }) {
 export class EarlierCode {
   /**
    * @param {HTMLSelectElement} select
+   * @param {string} key of the versions in the storage
    * @param {(code: string) => void} onChoose
    */
-  constructor(select, onChoose) {
+  constructor(select, key, onChoose) {
+    this.key = key;
     this.select = select;
     select.addEventListener("change", () => {
       const code = select.value;
       select.selectedIndex = 0;
       onChoose(code);
     });
-    addEventListener("storage", ({ key }) => key === KEY && this.#draw());
+    addEventListener("storage", (event) => event.key === key && this.#draw());
     this.#draw();
   }
 
@@ -46,14 +48,14 @@ export class EarlierCode {
    * @param {string} code
    */
   keep(code) {
-    const versions = [{ code, replaced_ms: Date.now() }, ...read().filter((version) => version.code !== code)];
-    const isStored = writeJson(KEY, versions.slice(0, MAX_VERSIONS));
+    const versions = [{ code, replaced_ms: Date.now() }, ...read(this.key).filter((version) => version.code !== code)];
+    const isStored = writeJson(this.key, versions.slice(0, MAX_VERSIONS));
     this.#draw();
     return isStored;
   }
 
   #draw() {
-    const options = read().map((version) => html`<option .value="${version.code}">${label(version)}</option>`);
+    const options = read(this.key).map((version) => html`<option .value="${version.code}">${label(version)}</option>`);
     this.select.hidden = options.length === 0;
     render(html`<option hidden selected>${t("Earlier code")}</option>${options}`, this.select);
   }

@@ -1,6 +1,8 @@
 // The student's code: its editor, its copy in the browser's storage, and its files.
 
 import { saveFile } from "../../page/download.js";
+import { codeKey } from "../../page/code_owners.js";
+import { clearAndReload } from "../../page/signed_out.js";
 import { largerThan } from "../../input/file_size.js";
 import { textOf } from "../../input/text_of_file.js";
 import { hasStorage, readText, writeText } from "../../page/storage.js";
@@ -8,7 +10,7 @@ import { t } from "../../words/translate.js";
 import { EarlierCode } from "./earlier_code.js";
 import { protectCode } from "../storage.js";
 
-const KEY = "orbital-raft.own-raft";
+const KEY = codeKey();
 const MAX_FILE_BYTES = 1_000_000;
 
 /**
@@ -28,7 +30,7 @@ export const byId = (/** @type {string} */ id) => /** @type {HTMLElement} */ (do
 await customElements.whenDefined("code-editor");
 export const editor = /** @type {CodeEditor} */ (byId("source"));
 const starter = editor.value;
-const earlier = new EarlierCode(/** @type {HTMLSelectElement} */ (byId("earlier")), replaceCode);
+const earlier = new EarlierCode(/** @type {HTMLSelectElement} */ (byId("earlier")), `${KEY}.earlier`, replaceCode);
 
 /**
  * Show one of the two files.
@@ -78,6 +80,8 @@ editor.load(readText(KEY) ?? starter);
 if (!hasStorage()) save();
 editor.addEventListener("edit", save);
 protectCode(editor);
+// Another student may have signed in or out. The results show parts of the code too, so the whole page must go.
+for (const type of ["storage", "pageshow"]) addEventListener(type, () => codeKey() !== KEY && clearAndReload());
 // Follow another tab, so that the next key here does not overwrite what was typed there.
 addEventListener("storage", ({ key, newValue }) => {
   if (key !== KEY || newValue === null) return;

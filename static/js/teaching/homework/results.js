@@ -17,6 +17,7 @@ import { describeParts } from "../shared/shares.js";
 import { count, shownPoints } from "../../words/numbers.js";
 import { clauses, list } from "../../words/punctuation.js";
 import { t, tc } from "../../words/translate.js";
+import { offerSignOut } from "../shared/sign_out.js";
 import { setTimeZone, shownDate } from "../../words/dates.js";
 import { openMenu } from "../shared/member_menu.js";
 
@@ -377,4 +378,5 @@ async function start() {
 }
 
 addEventListener("hashchange", () => location.reload());
+void offerSignOut();
 await start();

@@ -10,6 +10,7 @@ import { setTimeZone } from "../../../words/dates.js";
 import { at } from "../../../page/base.js";
 import { html, keyed, mount } from "../../../page/html.js";
 import { courseDeletion, deletionLabel } from "../../shared/retention.js";
+import { offerSignOut } from "../../shared/sign_out.js";
 import { emptyPage, warning } from "../../shared/templates.js";
 import { STAFF_ROLES } from "../labels.js";
 import { t } from "../../../words/translate.js";
@@ -134,6 +135,7 @@ async function refresh() {
 async function start() {
   try {
     await signInFromLink("invite");
+    void offerSignOut();
     const { is_staff, you } = /** @type {Welcome} */ (await api("GET", "/welcome"));
     if (!is_staff && you !== null) return location.replace(at(`${coursePath}/me`));
     if (!is_staff) {

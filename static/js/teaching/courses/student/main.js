@@ -4,9 +4,11 @@
 /** @import { Grade, StudentPage } from "../../../generated/grades.js" */
 /** @import { Welcome } from "../../../generated/people.js" */
 
+import { onRejection } from "../../../api/client.js";
 import { button, linkButton } from "../../../page/buttons.js";
 import { lectureDate, setTimeZone } from "../../../words/dates.js";
 import { at } from "../../../page/base.js";
+import { claimCode } from "../../../page/code_owners.js";
 import { html, keyed, repeat } from "../../../page/html.js";
 import { shownPoints } from "../../../words/numbers.js";
 import { t, tc } from "../../../words/translate.js";
@@ -136,6 +138,7 @@ function gradesPage(page) {
 async function showGrades() {
   const page = /** @type {StudentPage} */ (await api("GET", "/me"));
   setTimeZone(page.course.time_zone);
+  if (!page.course.preview_of && page.student.request?.kind !== "release") claimCode(page.course.id, page.student);
   // The key removes one student's feedback when another's personal link is opened.
   drawPage(keyed(page.student.id, gradesPage(page)));
   poll(page.grades.some(({ status }) => status === "grading") ? showGrades : null);
@@ -165,9 +168,9 @@ async function start() {
 }
 
 addEventListener("hashchange", start);
-// A lecture may have started, or a score arrived, while the student was elsewhere.
-document.addEventListener(
-  "visibilitychange",
-  () => void (!document.hidden && main.querySelector(".course-you") && reporting(showGrades)()),
-);
+// A lecture may have started, a score arrived, or the student been dropped, while they were elsewhere.
+document.addEventListener("visibilitychange", () => {
+  if (document.hidden || !main.querySelector(".course-you")) return;
+  void onRejection(showGrades, (error) => error.code === "not_identified" ? start() : say(error.fullMessage));
+});
 await start();

@@ -8,6 +8,7 @@ import { linkButton } from "../../../page/buttons.js";
 import { html, icon, mount, render } from "../../../page/html.js";
 import { clauses, list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
+import { offerSignOut } from "../../shared/sign_out.js";
 import { ApiError, ask, withErrorIn } from "../../../api/client.js";
 import { dashboardOf, labOf, lecturePath } from "../../shared/addresses.js";
 import { emptyPage, renderPage } from "../../shared/templates.js";
@@ -276,11 +277,12 @@ async function start() {
     if (!(error instanceof ApiError)) throw error;
     if (error.status === 404 || error.status === 410) return showGone();
     return showError(
-      t("Someone else is running this lecture"),
+      t("You aren't signed in to this lecture"),
       t("Open it with the instructor key, or join it with its code."),
     );
   }
   if (known && !presents(known)) return location.replace(labOf(id));
+  void offerSignOut();
   setClock(known?.now_ms);
   draw();
   const line = new LectureSocket(id, {

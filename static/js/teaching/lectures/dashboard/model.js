@@ -59,9 +59,10 @@ function needOf({ reason, value }, step) {
  * @param {Row} row
  * @param {LectureLesson} lesson
  * @param {number|null} presented the index of the step on the presenter's screen
+ * @param {string} lecture its ID
  * @returns {Student}
  */
-function studentOf(row, lesson, presented) {
+function studentOf(row, lesson, presented, lecture) {
   // The run is in the next step already while the class looks at a figure.
   const index = row.where === "following" ? presented ?? row.step : row.step;
   const step = row.earlier ? 0 : Math.min(index + 1, lesson.steps);
@@ -83,7 +84,7 @@ function studentOf(row, lesson, presented) {
       : row.time_us === null
       ? ""
       : t("{seconds} s", { seconds: (row.time_us / 1e6).toFixed(2) }),
-    look: row.seat && at(`/lab#${new URLSearchParams({ room: row.seat.room, key: row.seat.key })}`),
+    look: row.seat && at(`/lab?${new URLSearchParams({ watch: `${lecture}.${row.seat.room}` })}`),
     needs: row.needs.map((look) => needOf(look, step)),
     hand: row.hand !== null,
   };
@@ -156,7 +157,7 @@ export function dashOf(known, line, origin) {
   const presented = presentedStep(known);
   const reading = presented ?? 0;
   const name = new Intl.Collator(undefined, { numeric: true });
-  const students = (rows ?? []).map((row) => studentOf(row, lesson, presented));
+  const students = (rows ?? []).map((row) => studentOf(row, lesson, presented, head.id));
   const polls = reachedSplits(known).map((split) => pollOf(split, lesson, head));
   return {
     id: head.id,

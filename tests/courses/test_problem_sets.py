@@ -111,6 +111,18 @@ def test_quiz_reveals_nothing_until_it_closes_for_the_student(term, keys):
     assert (term.grade(ben.who, quiz)["points"], ben.progress()["3"]["results"]) == (10, [False])
 
 
+def test_a_comment_on_an_open_quiz_reaches_the_student_without_its_points(term):
+    quiz, ada = assign(term, "quiz", QUIZ, weights={"total": 30}), term.join("Ada Lovelace")
+    for points in (None, 12):
+        term.owner.ask("PUT", f"{term.grade_path(quiz, ada)}/correction", {"points": points, "comment": "See me."})
+        grade = term.grade(ada, quiz)
+        assert (grade["points"], grade["correction"]["points"], grade["correction"]["comment"]) == (
+            None,
+            None,
+            "See me.",
+        )
+
+
 def test_lateness_does_not_reveal_that_a_quiz_answer_was_right(term, keys):
     quiz = assign(term, "quiz", QUIZ, due=in_days(-0.5), closes=in_days(1))
     ada = solver(term, term.join("Ada Lovelace"), quiz, keys)

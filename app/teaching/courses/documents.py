@@ -193,6 +193,7 @@ class Documents:
             "graded": len(points),
             "missing": sum(each.status == "missing" for each in grades),
             "excused": sum(each.status == "excused" for each in grades),
+            "handed_in": sum(each.status == "handed_in" for each in grades),
             "grading": sum(each.status == "grading" for each in grades),
             "mean": number(sum(points) / len(points)) if points else None,
             "left_out": self._gradebook.left_out(assignment),
@@ -250,7 +251,9 @@ class Documents:
             grade["correction"] = {"points": points, "comment": correction.comment, "by": by, "at": at}
         if grade["withheld"] and not for_staff:
             # Only points can be late, so lateness would show that an answer was correct.
-            grade.update({"points": None, "computed": None, "correction": None, "has_report": False, "late": 0})
+            grade.update({"points": None, "computed": None, "has_report": False, "late": 0})
+            shown = grade["correction"]
+            grade["correction"] = {**shown, "points": None} if shown and shown["comment"] else None
         return grade
 
 

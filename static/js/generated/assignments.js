@@ -104,7 +104,7 @@
  * An assignment with the number of students who have a score, are missing, excused, or being graded.
  *
  * `left_out` is the reason why an export omits it unless it is chosen. `lessons` has the titles of the lessons that
- * were taught in a lecture, by ID.
+ * were taught in a lecture, by ID. `handed_in` counts the projects that wait for staff to test them.
  * @typedef {object} AssignmentSummary
  * @property {string} title
  * @property {number|null} opens
@@ -123,6 +123,7 @@
  * @property {number} graded
  * @property {number} missing
  * @property {number} excused
+ * @property {number} handed_in
  * @property {number} grading
  * @property {number|null} mean
  * @property {"not_begun"|"open_quiz"|null} left_out

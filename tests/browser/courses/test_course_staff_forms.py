@@ -57,6 +57,15 @@ def test_old_tab_does_not_undo_what_others_have_saved(page, watch, term):
     assert term.course.staff[tariq.id].role == "assistant"
 
 
+def test_a_new_assignment_shows_its_points_which_are_those_usual_in_the_course(page, term):
+    for kind, total in (("homework", 4), ("homework", 6), ("homework", 50), ("project", 40), ("project", 40)):
+        term.assign(kind, weights={"total": total})
+    for kind, points in (("homework", "6"), ("quiz", "40")):
+        open_as(page, term, term.owner, f"#assignments/new/{kind}")
+        expect(page.get_by_label("Points in the gradebook")).to_be_visible()
+        expect(page.get_by_label("Points in the gradebook")).to_have_value(points)
+
+
 def test_comment_from_an_old_tab_does_not_remove_a_corrected_score(page, watch, term):
     project, ada, staff = term.assign("project", weights={"total": 12}), term.join("Ada Lovelace"), StaffPage(page)
     open_as(page, term, term.owner, f"#students/{ada.id}")

@@ -106,12 +106,13 @@ class AssignmentSummary(AssignmentDocument):
     """An assignment with the number of students who have a score, are missing, excused, or being graded.
 
     `left_out` is the reason why an export omits it unless it is chosen. `lessons` has the titles of the lessons that
-    were taught in a lecture, by ID.
+    were taught in a lecture, by ID. `handed_in` counts the projects that wait for staff to test them.
     """
 
     graded: int
     missing: int
     excused: int
+    handed_in: int
     grading: int
     mean: float | None
     left_out: LeftOut | None

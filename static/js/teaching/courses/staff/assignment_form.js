@@ -59,15 +59,29 @@ const publicLessons = choices.lessons;
 const showList = () => void (location.hash = "assignments");
 
 /**
+ * Return the median points of the course's assignments of a kind, or else of all of them, if it has any.
+ * @param {AssignmentSummary[]} assignments
+ * @param {KindName} kind
+ */
+function usualPoints(assignments, kind) {
+  const graded = assignments.filter(({ possible }) => possible > 0);
+  const alike = graded.filter((each) => each.kind === kind);
+  const points = (alike.length > 0 ? alike : graded).map(({ possible }) => possible).sort((a, b) => a - b);
+  return points.at((points.length - 1) >> 1);
+}
+
+/**
+ * @param {AssignmentSummary[]} others
  * @param {KindName} kind
  * @param {string} [lessonId] the material to assign
  * @returns {Draft}
  */
-function newDraft(kind, lessonId) {
+function newDraft(others, kind, lessonId) {
   const lesson = choices.lessons.find(({ id }) => id === lessonId);
   const options = lesson ? { lesson: lesson.id, scenario: lesson.scenarios[0].id } : {};
   const due = kind === "lecture" ? null : inAWeek(Date.now());
-  return { ...ASSIGNMENT_DEFAULTS, kind, due, closes: due, weights: choices.weights[kind], options };
+  const weights = { ...choices.weights[kind], total: usualPoints(others, kind) ?? choices.weights[kind].total };
+  return { ...ASSIGNMENT_DEFAULTS, kind, due, closes: due, weights, options };
 }
 
 /**
@@ -121,6 +135,7 @@ function assignmentForm(draft, saved, showsAll = false) {
       ),
       dates?.dueField(),
       titleField(),
+      weights.totalField(),
       lecture?.view(draw),
       foldedFields(
         dates ? t("More dates, late work and points") : tc("assignment", "Points"),
@@ -192,7 +207,7 @@ export async function assignmentView(context) {
   choices.lessons = [...publicLessons, ...material.flatMap(({ lesson }) => lesson ?? [])];
   if (id === "new" && Object.hasOwn(OPTION_FIELDS, kind)) {
     const head = html`${viewHead(HEADINGS[kind])}<p class="view-lead">${KIND_SUMMARIES[kind]}</p>`;
-    return formView(head, newDraft(/** @type {KindName} */ (kind), lessonId));
+    return formView(head, newDraft(context.course.assignments, /** @type {KindName} */ (kind), lessonId));
   }
   const assignment = context.course.assignments.find((each) => each.id === id);
   if (!assignment) throw new ApiError("unknown_assignment", t("This course has no such assignment."));

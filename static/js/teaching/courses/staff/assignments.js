@@ -38,7 +38,7 @@ function mainButton(context, assignment) {
   if (kind !== "project") return false;
   return options.source === "gradescope"
     ? create(t("Import scores"), () => importScores(context, assignment))
-    : create(t("Check scores"), reporting(() => checkScores(context, assignment)));
+    : create(t("Check scores"), reporting(() => checkScores(context, assignment)), assignment.handed_in > 0);
 }
 
 /**
@@ -46,7 +46,8 @@ function mainButton(context, assignment) {
  * @param {AssignmentSummary} assignment
  */
 function assignmentRow(context, assignment) {
-  const { id, kind, title, state, opens, due, possible, graded, missing, excused, mean, options } = assignment;
+  const { id, kind, title, state, opens, due, possible, graded, handed_in, missing, excused, mean, options } =
+    assignment;
   const starts = lectureDate(options);
   const { students } = context.course;
   const facts = [
@@ -58,6 +59,7 @@ function assignmentRow(context, assignment) {
   ];
   const counts = [
     t("{n} of {all} graded", { n: count(graded), all: count(students) }),
+    handed_in > 0 && t("{n} handed in and waiting to be checked", { n: count(handed_in) }),
     missing > 0 && t("{n} missing", { n: count(missing) }),
     excused > 0 && t("{n} excused", { n: count(excused) }),
     mean !== null && t("mean {points}", { points: shownPoints(mean) }),

@@ -419,8 +419,10 @@ export function weightFields(kind, weights, showsAll, scenarios) {
     ...(kind === "lecture" && { asked_only: state.asked_only ? 1 : 0 }),
   });
   return {
+    totalField: () => weightField("total"),
     view: () => [
-      fieldRow(names.filter((name) => name !== "problems" || hasProblems(scenarios())).map(weightField)),
+      names.length > 1 &&
+      fieldRow(names.slice(1).filter((name) => name !== "problems" || hasProblems(scenarios())).map(weightField)),
       kind === "lecture" && checkbox(t("Count only the questions that were asked"), state, "asked_only"),
       kind === "homework" ? hasProblems(scenarios()) && labAnswersHint() : hint(WEIGHT_HINTS[kind]),
     ],

@@ -4,7 +4,7 @@
 
 import { html } from "../../../page/html.js";
 import { openDialog } from "../../shared/dialog.js";
-import { field } from "../../shared/fields.js";
+import { field, fieldId } from "../../shared/fields.js";
 import { muted } from "../../shared/templates.js";
 import { readText } from "../../../api/client.js";
 import { MIB } from "../../../input/file_size.js";
@@ -70,15 +70,16 @@ async function readSource(folder) {
 }
 
 /**
- * Return the source in a report, which the browser's editor includes.
- * @param {File|null} report
- * @returns {Promise<Record<string, string>>}
+ * Parse a report, or return null for any other file. A report from the browser's editor includes the source.
+ * @param {File|null} file
+ * @returns {Promise<{source?: Record<string, string>}|null>}
  */
-async function sourceIn(report) {
+async function readReport(file) {
   try {
-    return (report && JSON.parse(await readText(report)).source) ?? {};
+    const report = file && JSON.parse(await readText(file));
+    return report.format === "orbital-raft-test" ? report : null;
   } catch {
-    return {};
+    return null;
   }
 }
 
@@ -107,7 +108,8 @@ export async function handInProject({ assignment }, path, onDone) {
     crates: "",
     warning: "",
   };
-  const source = () => (state.folder ? readSource(input(FOLDER_FIELD)) : sourceIn(state.report));
+  const source = async () =>
+    state.folder ? readSource(input(FOLDER_FIELD)) : (await readReport(state.report))?.source ?? {};
 
   async function onInput() {
     showFormError(dialog, null);
@@ -163,6 +165,10 @@ export async function handInProject({ assignment }, path, onDone) {
         text: await readText(/** @type {File} */ (state.report), MAX_REPORT_BYTES),
         source: await source(),
       };
+      if (!await readReport(state.report)) {
+        const says = t("This isn't a test report. Choose the JSON file that the command above or the editor wrote.");
+        throw new FieldError(fieldId(state, "report"), says);
+      }
       if (Object.keys(body.source).length === 0) {
         throw new FieldError(FOLDER_FIELD, t("Choose the folder that contains your source code."));
       }

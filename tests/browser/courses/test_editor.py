@@ -103,6 +103,27 @@ def test_a_draft_is_saved_as_it_is_typed(page: Page, server: Server) -> None:
     expect(page.frame_locator("iframe[title='Play the situation']").locator(".node")).to_have_count(5)
 
 
+def test_text_from_a_second_tab_outlasts_a_conflict(page: Page, server: Server, watch: Watch) -> None:
+    page.goto(f"{server.url}/courses/{create_course(Visitor(page, server))}#material")
+    StaffPage(page).press("Write a lesson")
+    expect(page.get_by_label("Heading")).to_be_visible()
+    (second := page.context.new_page()).goto(page.url)
+    expect(second.get_by_label("Heading")).to_be_visible()
+    page.get_by_label("Heading").fill("First")
+    expect(page.get_by_text("Saved.", exact=True)).to_be_visible()
+    second.get_by_label("Heading").fill("Second")
+    expect(second.get_by_text("Some of your changes weren't saved")).to_be_visible()
+    second.on("dialog", lambda dialog: dialog.accept())
+    second.reload()
+    expect(second.get_by_label("Heading")).to_have_value("First")
+    second.get_by_role("button", name="Save them as a new lesson").click()
+    expect(second.get_by_label("Heading")).to_have_value("Second")
+    page.reload()
+    expect(page.get_by_label("Heading")).to_have_value("First")
+    expect(page.get_by_text("Some of your changes weren't saved")).to_have_count(0)
+    watch.errors[:] = [said for said in watch.errors if "409" not in said]
+
+
 def test_a_step_without_a_goal_is_published_with_the_one_that_its_buttons_meet(page: Page, server: Server) -> None:
     course = create_course(Visitor(page, server), projects=0)
     page.goto(f"{server.url}/courses/{course}#material")

@@ -1,4 +1,5 @@
 // Saves the material shortly after each change. Until the server has a change, the browser's storage keeps it.
+// Changes that conflict with another window's are set aside there, until the author saves or discards them.
 
 /** @import { Draft, LessonFolder, MaterialDocument, MaterialSummary } from "../../generated/material.js" */
 
@@ -26,6 +27,7 @@ export class Autosave {
   #queue = Promise.resolve();
   #edits = 0;
   #savedEdits = 0;
+  #hasConflict = false;
 
   /**
    * @param {string} path of the material's route
@@ -37,7 +39,7 @@ export class Autosave {
     this.#key = `orbital-raft.draft.${stored.summary.id}`;
     this.#listeners = listeners;
     this.version = stored.version;
-    const backup = this.#readBackup();
+    const backup = this.#readBackup(stored.content);
     /** @type {Draft|LessonFolder} */
     this.content = backup ?? stored.content;
     if (backup) this.changed();
@@ -45,6 +47,16 @@ export class Autosave {
 
   get isDirty() {
     return this.#edits !== this.#savedEdits;
+  }
+
+  /** @returns {Draft|LessonFolder|null} the contents that a conflict kept from being saved */
+  get rejected() {
+    return this.#hasConflict ? this.content : readJson(`${this.#key}.rejected`);
+  }
+
+  discardRejected() {
+    writeText(`${this.#key}.rejected`, null);
+    if (this.#hasConflict) this.#savedEdits = this.#edits;
   }
 
   /** Note that `content` was modified. */
@@ -78,24 +90,37 @@ export class Autosave {
   async #save() {
     if (!this.isDirty) return;
     const edits = this.#edits;
-    const summary = await api("PUT", this.#path, { base: this.version, version: this.#next, content: this.content });
+    const change = { base: this.version, version: this.#next, content: this.content };
+    const summary = await api("PUT", this.#path, change).catch((error) => {
+      this.#hasConflict ||= error.code === "material_changed";
+      this.#writeBackup();
+      throw error;
+    });
     [this.version, this.#next, this.#savedEdits] = [this.#next, newVersion(), edits];
     this.#writeBackup();
     this.#listeners.saved(summary);
   }
 
-  /** Return unsaved contents from an earlier visit, unless somebody has saved others since. */
-  #readBackup() {
+  /**
+   * Return unsaved contents from an earlier visit. If somebody has saved others since, set them aside instead.
+   * @param {Draft|LessonFolder} saved
+   * @returns {Draft|LessonFolder|null}
+   */
+  #readBackup(saved) {
     const { versions, content } = readJson(this.#key) ?? {};
-    return Array.isArray(versions) && versions.includes(this.version)
-      ? /** @type {Draft|LessonFolder} */ (content)
-      : null;
+    if (!Array.isArray(versions)) return null;
+    if (versions.includes(this.version)) return content;
+    if (JSON.stringify(content) !== JSON.stringify(saved)) writeJson(`${this.#key}.rejected`, content);
+    writeText(this.#key, null);
+    return null;
   }
 
   /** A frame of a learning platform may have no storage. The page warns before it is left with unsaved changes. */
   #writeBackup() {
-    if (this.isDirty) writeJson(this.#key, { versions: [this.version, this.#next], content: this.content });
-    else writeText(this.#key, null);
+    const backup = { versions: [this.version, this.#next], content: this.content };
+    if (this.#hasConflict) writeJson(`${this.#key}.rejected`, this.content);
+    if (this.isDirty && !this.#hasConflict) writeJson(this.#key, backup);
+    else if (!this.#hasConflict || readJson(this.#key)?.versions?.includes(this.#next)) writeText(this.#key, null);
   }
 }
 

@@ -11,6 +11,8 @@ import { backLink } from "../courses/templates.js";
 import { at } from "../../page/base.js";
 import { html, mount, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
+import { confirmButton } from "../shared/confirm_button.js";
+import { offerSignOut } from "../shared/sign_out.js";
 import { Autosave } from "./autosave.js";
 import { draftFields, fileFields } from "./draft_form.js";
 import { focusFirstProblem, idOf, problemsAt, showProblems } from "./fields.js";
@@ -36,6 +38,7 @@ class Editor {
   #header = mount(html`<header class="editor-head"></header>`);
   #form = mount(html`<div class="course-form"></div>`);
   #saveState = mount(html`<span class="muted editor-saved"></span>`);
+  #conflict = mount(html`<div></div>`);
   #status = mount(html`<div class="editor-status"></div>`);
   /** @type {Review} */
   review = { problems: [], conditions: [], steps: [], script: "" };
@@ -52,8 +55,10 @@ class Editor {
         this.#drawHeader(summary);
         this.#refresh();
       },
-      failed: (error) =>
-        void render(html`<b role="alert">${t("Not saved")}: ${error.fullMessage}</b>`, this.#saveState),
+      failed: (error) => {
+        render(html`<b role="alert">${t("Not saved")}: ${error.fullMessage}</b>`, this.#saveState);
+        this.#drawConflict();
+      },
     });
     this.#lab = new LabPane(path, this.#autosave, this);
     this.#form.addEventListener("focusin", ({ target }) => {
@@ -63,7 +68,11 @@ class Editor {
     this.#drawHeader(stored.summary);
     this.#drawStatus(t("Checking…"));
     this.drawForm();
-    drawPage(html`${this.#header}<div class="editor-form">${this.#status}${this.#form}</div>${this.#lab.node}`);
+    this.#drawConflict();
+    void offerSignOut();
+    drawPage(
+      html`${this.#header}<div class="editor-form">${this.#status}${this.#conflict}${this.#form}</div>${this.#lab.node}`,
+    );
     addEventListener("beforeunload", (event) => this.#autosave.isDirty && event.preventDefault());
     this.#refresh();
   }
@@ -92,6 +101,27 @@ class Editor {
     const { content } = this.#autosave;
     draw([problemsAt(""), "steps" in content ? draftFields(this, content) : fileFields(this, content)], this.#form);
     if (focus) document.getElementById(idOf(focus))?.focus();
+  }
+
+  /** Offer to keep the changes that conflict with another window's. */
+  #drawConflict() {
+    const saveCopy = reporting(async () => {
+      const { id } = await api("POST", "/material");
+      await api("PUT", `/material/${id}`, { base: id, version: `${id}-copy`, content: this.#autosave.rejected });
+      this.#autosave.discardRejected();
+      location.assign(at(`${coursePath}/material/${id}`));
+    });
+    const discard = confirmButton(t("Discard them"), t("Click again to discard them"), () => {
+      this.#autosave.discardRejected();
+      location.reload();
+    });
+    const offer = html`
+      <p class="strip editor-conflict">
+        <span>${t("Some of your changes weren't saved, because the lesson was changed in another window.")}</span>
+        ${button(t("Save them as a new lesson"), saveCopy)}${discard}
+      </p>
+    `;
+    render(this.#autosave.rejected && offer, this.#conflict);
   }
 
   /** @param {MaterialSummary} summary */

@@ -240,6 +240,7 @@ def homework(site: Site, path: Path) -> None:
         scenarios=[SCENARIO],
         due=int(due.timestamp()),
         students=CLASS_LIST,
+        asks="name",
     )
     for name, option, hands_in in zip(STUDENTS, (RIGHT, WRONG, RIGHT, RIGHT), (True, True, False, True), strict=False):
         student = site.new_user()
@@ -271,7 +272,7 @@ def teach_course(site: Site) -> tuple[Page, Page]:
     page, now = site.new_instructor(height=640), int(time.time())
     ends, due = now + 90 * DAY_S, now - now % DAY_S + 18 * 3_600
     course = site.post(
-        page, "/api/courses", title="Distributed Systems", owner="Instructor", ends=ends, roster=CLASS_LIST
+        page, "/api/courses", title="Distributed Systems", owner="Instructor", ends=ends, roster=CLASS_LIST, asks="name"
     )
     path = f"/courses/{course['id']}"
 

@@ -117,7 +117,7 @@ def presenter(served: Served, lesson: str | None = LESSON, scenario: str | None 
     """Create a class and return its owner's client."""
     who = instructor(served)
     wish = {"title": "Tuesday group", "name": "Dr. Okafor", "lesson": lesson, "scenario": scenario, **more}
-    who.course = who.ask("POST", "/api/classes", wish, 201)
+    who.course = who.ask("POST", "/api/classes", {"asks": "name", **wish}, 201)
     return who
 
 

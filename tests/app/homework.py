@@ -13,7 +13,7 @@ WEEK_S = 7 * 86_400
 
 def set_homework(teacher: Person, **more: Any) -> dict[str, Any]:
     wish = {"title": "Week 3", "lesson": LESSON, "scenarios": [SCENARIO], "due": int(time.time()) + WEEK_S, **more}
-    made: dict[str, Any] = teacher.ask("POST", "/api/homework", wish, 201)
+    made: dict[str, Any] = teacher.ask("POST", "/api/homework", {"asks": "name", **wish}, 201)
     return made
 
 

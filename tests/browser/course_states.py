@@ -19,7 +19,7 @@ def create_course(
     request, url, now = visitor.page.context.request, visitor.server.url, int(time.time())
     ask(request, url, "/api/instructor", {"key": visitor.server.instructor_key})
     body = {"title": "Distributed Systems", "owner": "Dr. Okafor", "ends": now + 90 * DAY_S, "roster": roster}
-    course = ask(request, url, "/api/courses", body)["id"]
+    course = ask(request, url, "/api/courses", {**body, "asks": "name"})["id"]
     for number in range(1, projects + 1):
         project = {
             "kind": "project",

@@ -61,7 +61,9 @@ class Term:
     @classmethod
     def create(cls, served, admin=None, **more):
         admin, owner = admin or instructor(served), person(served)
-        wanted = {"title": "CS 451", "owner": "Dr. Okafor", "ends": in_days(100), "roster": ROSTER, **more}
+        wanted = {"title": "CS 451", "owner": "Dr. Okafor", "ends": in_days(100), "roster": ROSTER}
+        # Most tests are easier to read if students join by name.
+        wanted |= {"asks": "name", **more}
         term = cls(served, admin.ask("POST", "/api/courses", wanted, 201)["id"], owner, admin)
         owner.ask("POST", f"{term.path}/sign-in", {"token": admin.ask("GET", f"{term.path}/link")["token"]})
         return term

@@ -133,7 +133,7 @@ def test_progress_has_the_students_and_points_of_the_gradebook(term, keys):
     column, progress = term.column(), term.owner.ask("GET", f"{path}/results")
     points = {row["name"]: row["points"]["points"] for row in progress["students"]}
     assert points == {name: column[name] for name in points} == {"Ada Lovelace": 80, "Ben Stone": 55}
-    assert progress["missing"] == ["Wei Wang"]
+    assert progress["missing"] == ["Wei Wang (S4)"]
     assert term.grade(ada, homework)["awaits_hand_in"]
     ben.ask("POST", f"{path}/hand-in", {})
     assert (ben.ask("GET", f"{path}/score")["points"]["points"], term.grade(ben, homework)["awaits_hand_in"]) == (

@@ -18,7 +18,9 @@ class Administration:
 
     def __init__(self, recorder: Recorder) -> None:
         self._recorder = recorder
-        course = self._staff("/api/courses", title="Untitled", owner="instructor", ends=FUTURE, roster=ROSTER)
+        course = self._staff(
+            "/api/courses", title="Untitled", owner="instructor", ends=FUTURE, roster=ROSTER, asks="name"
+        )
         self.path = f"/api/courses/{course['id']}"
         self.tokens: dict[str, str] = {}
         recorder.patch("instructor", self.path, title="Changes")

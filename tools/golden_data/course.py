@@ -35,7 +35,9 @@ class CourseRecorder:
 
     def __init__(self, recorder: Recorder, problems: ProblemRecorder) -> None:
         self._recorder, self._problems = recorder, problems
-        course = self._staff("/api/courses", title="Course", owner="instructor", ends=FUTURE, roster=ROSTER)
+        course = self._staff(
+            "/api/courses", title="Course", owner="instructor", ends=FUTURE, roster=ROSTER, asks="name"
+        )
         self.path = f"/api/courses/{course['id']}"
         self._ids = {name: recorder.post(name, f"{self.path}/me", identity=name)["student"]["id"] for name in STUDENTS}
 
@@ -177,7 +179,9 @@ def teach_course(recorder: Recorder) -> Json:
 def teach_rounds(recorder: Recorder) -> Json:
     """Set rounds as a course's homework, and merge two of its students. Return what its staff then see."""
     roster = "Name,ID,Email\n" + "".join(f"student {each},ID-{each},{each}@example.edu\n" for each in "efg")
-    course = recorder.post("instructor", "/api/courses", title="Rounds", owner="instructor", ends=FUTURE, roster=roster)
+    course = recorder.post(
+        "instructor", "/api/courses", title="Rounds", owner="instructor", ends=FUTURE, roster=roster, asks="name"
+    )
     path, options = f"/api/courses/{course['id']}", {"lesson": ROUNDS_LESSON, "scenarios": ROUNDS}
     homework = recorder.post("instructor", f"{path}/assignments", kind="homework", title="Rounds", options=options)
     work, problems, ids = f"/api/homework/{homework['target']}", ProblemRecorder(recorder), []

@@ -26,7 +26,13 @@ def change_homework(recorder: Recorder) -> Json:
     Student d gave only an initial, and staff have linked that to the class list.
     """
     homework = recorder.post(
-        "instructor", "/api/homework", title="Changed", lesson=ELECTION_LESSON, scenarios=[ELECTION], students=ROSTER
+        "instructor",
+        "/api/homework",
+        title="Changed",
+        lesson=ELECTION_LESSON,
+        scenarios=[ELECTION],
+        students=ROSTER,
+        asks="name",
     )
     path, (a, b, c, d) = f"/api/homework/{homework['homework']}", STUDENTS
 

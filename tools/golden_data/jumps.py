@@ -42,7 +42,9 @@ def jump_in_rooms(recorder: Recorder) -> dict[str, Json]:
 
 def jump_in_homework(recorder: Recorder, archive: Path) -> Json:
     """Jump and skip in a course's homework, and save its archive. Students a and c hand in, and b and d do not."""
-    course = recorder.post("instructor", "/api/courses", title="Jumps", owner="instructor", ends=FUTURE, roster=ROSTER)
+    course = recorder.post(
+        "instructor", "/api/courses", title="Jumps", owner="instructor", ends=FUTURE, roster=ROSTER, asks="name"
+    )
     path, options = f"/api/courses/{course['id']}", {"lesson": ELECTION_LESSON, "scenarios": [ELECTION]}
     settings = {"options": options, "due": FUTURE, "weights": {"problems": 0, "total": 15}}
     homework = recorder.post("instructor", f"{path}/assignments", kind="homework", title="Jumps", **settings)

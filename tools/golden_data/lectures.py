@@ -32,7 +32,9 @@ def teach_class(recorder: Recorder, lesson: str, scenarios: Sequence[str]) -> Js
 def unlink_students(recorder: Recorder) -> str:
     """Give a lecture in which one listed student is removed, and another becomes a presenter. Return its path."""
     roster = "Name,ID\nstudent h,ID-h\nstudent i,ID-i\nstudent j,ID-j\n"
-    opened = recorder.post("instructor", "/api/classes", title="Unlinked", name="instructor", students=roster)
+    opened = recorder.post(
+        "instructor", "/api/classes", title="Unlinked", name="instructor", students=roster, asks="name"
+    )
     path = f"/api/classes/{opened['class']}"
     removed, promoted, _ = (
         recorder.post(name, "/api/classes/join", code=opened["code"], name=name)["member"]
@@ -51,7 +53,9 @@ def control_lecture(recorder: Recorder) -> Json:
     staff have linked that to the class list.
     """
     where = {"lesson": ELECTION_LESSON, "scenario": ELECTION}
-    opened = recorder.post("instructor", "/api/classes", title="Controls", name="instructor", students=ROSTER, **where)
+    opened = recorder.post(
+        "instructor", "/api/classes", title="Controls", name="instructor", students=ROSTER, asks="name", **where
+    )
     path, (a, b, c, d) = f"/api/classes/{opened['class']}", STUDENTS
 
     def join(who: str, name: str) -> Json:

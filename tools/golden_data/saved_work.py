@@ -70,7 +70,7 @@ def work_in_course(recorder: Recorder, folder: Path) -> Json:
     Student a locks in a right answer, and b a wrong one. Both start over before its outcome. Student c stops after
     locking in a wrong answer. Student a also saves their work, and hands in a real test report.
     """
-    settings = {"owner": "instructor", "ends": FUTURE, "roster": ROSTER, "time_zone": TIME_ZONE}
+    settings = {"owner": "instructor", "ends": FUTURE, "roster": ROSTER, "asks": "name", "time_zone": TIME_ZONE}
     path = f"/api/courses/{recorder.post('instructor', '/api/courses', title='Zoned', **settings)['id']}"
 
     def assign(kind: str, options: Json, **more: Json) -> Json:

@@ -19,7 +19,9 @@ SPARE_JOINS: Final = 600
 """The allowed burst of joins, in addition to one for each expected student."""
 RELEASES: Final = 100
 RELEASE_S: Final = 60.0
-GUESSES: Final = frozenset({"not_on_roster", "not_listed", "wrong_identifier", "identity_taken", "identity_reserved"})
+GUESSES: Final = frozenset(
+    {"not_on_roster", "not_listed", "wrong_identifier", "identifier_needed", "identity_taken", "identity_reserved"}
+)
 """The codes of the errors that reveal whether an identifier is on the roster."""
 
 

@@ -17,7 +17,7 @@ from app.storage.unknown_names import read_known
 from app.teaching.auth.join_throttle import JoinThrottle
 from app.teaching.courses.assignment import Assignment, Correction, Excuse, Extension
 from app.teaching.courses.options import OPTIONS
-from app.teaching.courses.record_fields import StudentFields
+from app.teaching.courses.record_fields import StudentFields, read_settings
 from app.teaching.courses.records import (
     COURSE_STREAM,
     AssignmentAdded,
@@ -64,7 +64,7 @@ from app.teaching.courses.storage import CourseLog
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.courses.versions import digest_of
 from app.teaching.event_log.state import EventSourced
-from app.teaching.roster.entries import Roster, RosterEntry
+from app.teaching.roster.entries import Field, Roster, RosterEntry, accepted_fields
 from app.teaching.roster_files.people import Person, plain
 from app.teaching.sessions.state import SessionState
 
@@ -201,6 +201,18 @@ class Course(EventSourced):
         return [self.students[entry.id] for entry in self.roster.listed]
 
     @property
+    def accepts(self) -> list[Field]:
+        """The kinds of value with which students identify themselves. Those who enrolled themselves don't count."""
+        if self.asks != "identifier":
+            return [self.asks]
+        return accepted_fields(each.person for each in self.students.values() if each.listed)
+
+    @property
+    def needs_identifier(self) -> bool:
+        """Whether each student enters their best identifier, because the course asks for it and the roster has some."""
+        return self.asks == "identifier" and self.accepts != ["name"]
+
+    @property
     def last_day(self) -> int:
         """The time from which the retention period counts.
 
@@ -287,7 +299,8 @@ class Course(EventSourced):
             case CourseChanged():
                 if "ends" in record.changes:
                     self._ends_set_at = record.at
-                self._remember(record, "course_changed", _update(self, record.changes), record.changes)
+                settings = read_settings(record.changes)
+                self._remember(record, "course_changed", _update(self, settings), settings)
             case TimeZoneSet():
                 changes = {"time_zone": record.time_zone}
                 self._remember(record, "course_changed", _update(self, changes), changes)
@@ -386,9 +399,10 @@ class Course(EventSourced):
     def _create(self, record: CourseCreated) -> None:
         self.created = self._ends_set_at = record.at
         self.platform = record.platform
-        _update(self, record.settings)
+        settings = read_settings(record.settings)
+        _update(self, settings)
         if not self.is_implicit:
-            self._remember(record, "course_created", after=record.settings)
+            self._remember(record, "course_created", after=settings)
 
     def _make_ordinary(self, at: int) -> None:
         if self.is_implicit:

@@ -16,6 +16,7 @@ from app.teaching.courses.course import Course, Student
 from app.teaching.courses.record_fields import LinkedStudentFields, StudentFields
 from app.teaching.courses.records import RosterUpdated, StudentAdded, StudentEdited, StudentJoined, StudentReleased
 from app.teaching.courses.texts import CourseErrors
+from app.teaching.roster.entries import Field, RosterEntry, field_of
 from app.teaching.roster.names import read_identity
 from app.teaching.roster.upload import MAX_ENTRIES
 from app.teaching.roster_files.people import Person, match, match_strictly, merged, plain
@@ -132,7 +133,7 @@ async def identify(
     """
     identity = read_identity(typed)
     async with course.lock:
-        entry = course.roster.pick(user, "login", "email") if user else course.roster.pick(identity, course.asks)
+        entry = course.roster.pick(user, "login", "email") if user else _pick(course, identity)
         if entry is not None:
             student = course.students[entry.id]
             if student.joined and not user:
@@ -144,15 +145,20 @@ async def identify(
                 raise RequestError("identity_reserved", says, where="identity", status=409)
             await mark_joined(course, student)
             return student
-        if course.asks == "name" and not user and not (sure and course.self_enrol):
+        accepts = course.accepts
+        if not user and any(each.dropped and _is_typed(course, each, identity) for each in course.students.values()):
+            raise RequestError("not_on_roster", CourseErrors.dropped(), where="identity", status=403)
+        if accepts == ["name"] and not user and not (sure and course.self_enrol):
             course.roster.check_namesake(identity)
-        person = Person(identity, login=user) if user else _typed_person(identity, course.asks)
+        person = Person(identity, login=user) if user else _typed_person(identity, accepts)
         if not course.self_enrol or _has_dropped(course, person):
             says = CourseErrors.not_on_roster(user or identity)
             raise RequestError("not_on_roster", says, where="identity", status=403)
         if not sure and not user and any(each.listed for each in course.students.values()):
             says, legal = Errors.not_on_list(identity), Legal.identity_on_list()
             raise RequestError("not_listed", says, where="identity", legal=legal, status=409)
+        if course.needs_identifier and not user:
+            course.roster.check_unlisted(identity)
         student = await _add(course, Student(new_student_id(), person, listed=False), identity)
         await mark_joined(course, student)
         return student
@@ -170,9 +176,14 @@ async def release(course: Course, identity: str, *, by: str) -> None:
         await course.log.write(StudentReleased(student=course.find_student(identity).id, by=by))
 
 
+def is_identifiable(person: Person, asks: Asks) -> bool:
+    """Return whether a student has the value that the course asks for."""
+    return asks == "identifier" or bool(getattr(person, asks))
+
+
 def check_identifiable(people: Iterable[Person], asks: Asks) -> None:
     """Raise RequestError if a student lacks the identifier that the course asks for."""
-    lacking = next((person for person in people if not getattr(person, asks)), None)
+    lacking = next((person for person in people if not is_identifiable(person, asks)), None)
     if lacking is not None:
         text = CourseErrors.roster_lacks_ids if asks == "id" else CourseErrors.roster_lacks_emails
         raise RequestError("bad_list", text(lacking.name), where="roster", status=422)
@@ -226,8 +237,21 @@ async def _edit(course: Course, student: Student, by: str) -> None:
     await course.log.write(StudentEdited(student=student.id, fields=entry_fields(student), by=by))
 
 
-def _typed_person(identity: str, asks: Asks) -> Person:
-    return Person(identity, id=identity if asks == "id" else "", email=identity if asks == "email" else "")
+def _pick(course: Course, typed: str) -> RosterEntry | None:
+    roster = course.roster
+    return roster.pick_by_identifier(typed) if course.needs_identifier else roster.pick(typed, *course.accepts)
+
+
+def _is_typed(course: Course, student: Student, typed: str) -> bool:
+    """Return whether a visitor has entered the value that identifies a student."""
+    return plain(student.value(field_of(student.person) if course.asks == "identifier" else course.asks)) == plain(
+        typed
+    )
+
+
+def _typed_person(identity: str, accepts: Sequence[Field]) -> Person:
+    """Return a student who enrols themselves. If the course accepts several kinds of value, it is only their name."""
+    return replace(Person(identity), **{accepts[0]: identity}) if len(accepts) == 1 else Person(identity)
 
 
 def _identifiers(person: Person) -> set[tuple[str, str]]:

@@ -14,7 +14,7 @@ from app.common.wire.course.people import Asks
 from app.teaching.courses.course import Course, PendingRequest, Student
 from app.teaching.courses.enrolment import linked_fields
 from app.teaching.courses.kinds import homework, lecture
-from app.teaching.courses.record_fields import AssignmentFields, CourseSettings, LinkedStudentFields
+from app.teaching.courses.record_fields import AssignmentFields, CourseSettings, LinkedStudentFields, store_settings
 from app.teaching.courses.records import AssignmentAdded, CourseCreated, MembersLinked
 from app.teaching.courses.registry import Courses
 from app.teaching.homework.session import HomeworkSession
@@ -31,35 +31,34 @@ def add_missing_courses(courses: Courses) -> None:
     for sessions in (courses.services.lectures.sessions, courses.services.homework.sessions):
         for session in sessions:
             if not session.state.course:
-                _add_course(courses, session)
+                _add_course(courses, session, "name" if isinstance(session, LectureSession) else session.state.asks)
 
 
 async def create_implicit_course(
-    courses: Courses, session: LectureSession | HomeworkSession, students: Sequence[Person]
+    courses: Courses, session: LectureSession | HomeworkSession, students: Sequence[Person], asks: Asks
 ) -> None:
     """Create and store the course of a new lecture or homework. Raises RequestError."""
     session.state.roster.update(students)
-    await _add_course(courses, session).log.save()
+    await _add_course(courses, session, asks).log.save()
 
 
-def _add_course(courses: Courses, session: LectureSession | HomeworkSession) -> Course:
+def _add_course(courses: Courses, session: LectureSession | HomeworkSession, asks: Asks) -> Course:
     state, services = session.state, courses.services
 
     def derive_id(name: str, length: int = 12) -> str:
         # Students know the session's ID, but must not be able to compute the address of its roster.
         return services.signer.sign(f"orbital implicit course\n{state.id} {name}".encode())[:length]
 
-    asks: Asks
     if isinstance(state, LectureState):
-        created, asks, fields = state.opened, "name", _lecture_fields(state)
+        created, fields = state.opened, _lecture_fields(state)
     else:
-        created, asks, fields = state.set, state.asks, _homework_fields(state)
+        created, fields = state.set, _homework_fields(state)
     course, title = Course(derive_id("course", 16), services.journal, courses.now), state.settings.title
     settings: CourseSettings = {"title": title, "ends": created, "asks": asks, "is_implicit": True}
     assignment = derive_id("assignment", 8)
     students = _students(state.roster, derive_id)
     course.log.stage(
-        course.log.record(CourseCreated(at=created, settings=settings, platform="", by="")),
+        course.log.record(CourseCreated(at=created, settings=store_settings(settings), platform="", by="")),
         course.log.record(AssignmentAdded(at=created, assignment=assignment, fields=fields, by="")),
         course.log.record(MembersLinked(at=created, assignment=assignment, students=students)),
         *(

@@ -10,7 +10,7 @@ from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.storage import unknown_course
 from app.teaching.lectures.state import LectureState
-from app.teaching.roster.entries import Roster
+from app.teaching.roster.entries import Field, Roster
 from app.teaching.sessions.owner import SessionSettings
 from app.teaching.sessions.state import SessionState
 
@@ -47,6 +47,11 @@ class Ownership:
     def is_implicit(self) -> bool:
         """Whether the course exists only for this session."""
         return self.course.is_implicit
+
+    @property
+    def identifiers(self) -> list[Field]:
+        """The kinds of value that students enter if each must enter their best identifier, or else none."""
+        return self.course.accepts if self.course.needs_identifier else []
 
     @property
     def last_day(self) -> int:

@@ -12,15 +12,27 @@ from app.teaching.sessions.records import PersonFields, WeightFields
 
 
 class CourseSettings(TypedDict, total=False):
-    """Attributes of a `Course`."""
+    """Attributes of a `Course`. Use `store_settings` and `read_settings` for those in a record."""
 
     title: str
     ends: int
     asks: Asks
+    asks_identifier: bool
     self_enrol: bool
     is_implicit: bool
     preview_of: str
     previewer: str
+
+
+def store_settings(settings: CourseSettings) -> CourseSettings:
+    """Return settings as they are stored. Earlier versions don't know the value "identifier", and ask for names."""
+    return {**settings, "asks": "name", "asks_identifier": True} if settings.get("asks") == "identifier" else settings
+
+
+def read_settings(stored: CourseSettings) -> CourseSettings:
+    """Return the settings that `store_settings` was given."""
+    settings = stored.copy()
+    return {**settings, "asks": "identifier"} if settings.pop("asks_identifier", False) else settings
 
 
 class StaffSettings(TypedDict, total=False):

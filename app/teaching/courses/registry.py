@@ -33,7 +33,7 @@ from app.teaching.courses.kinds.homework import HomeworkKind
 from app.teaching.courses.kinds.lecture import LectureKind
 from app.teaching.courses.kinds.project import ProjectKind
 from app.teaching.courses.ownership import ownership_of
-from app.teaching.courses.record_fields import CourseSettings
+from app.teaching.courses.record_fields import CourseSettings, store_settings
 from app.teaching.courses.records import COURSE_STREAM, CourseChanged, CourseCreated, DeletionAllowed
 from app.teaching.courses.storage import unknown_course
 from app.teaching.homework.registry import HomeworkRegistry
@@ -190,7 +190,7 @@ class Courses:
         ends: int,
         *,
         by: str,
-        asks: Asks = "name",
+        asks: Asks = "identifier",
         self_enrol: bool = False,
         platform: str = "",
         preview_of: str = "",
@@ -201,7 +201,7 @@ class Courses:
         settings: CourseSettings = {"title": read_title(title), "ends": ends, "asks": asks, "self_enrol": self_enrol}
         if preview_of:
             settings |= {"preview_of": preview_of, "previewer": previewer}
-        await course.log.write(CourseCreated(settings=settings, platform=platform, by=by))
+        await course.log.write(CourseCreated(settings=store_settings(settings), platform=platform, by=by))
         self.add(course)
         return course
 
@@ -212,7 +212,7 @@ class Courses:
         if "asks" in values:
             check_identifiable((each.person for each in course.enrolled if not each.joined), changes["asks"])
         if values:
-            await course.log.write(CourseChanged(changes=cast("CourseSettings", values), by=by))
+            await course.log.write(CourseChanged(changes=store_settings(cast("CourseSettings", values)), by=by))
 
     async def delete(self, course: Course, *, expired: bool = False) -> None:
         """Delete a course and all its data. Its own stream goes last, so that a failed attempt can be repeated."""

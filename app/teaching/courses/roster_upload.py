@@ -63,8 +63,8 @@ class _Plan:
         self.conflicts = {lines[at]: conflict for at, conflict in conflicts.items()}
         for line, person in self.people.items():
             student = self.matches.get(line)
-            is_identifiable = student is not None and (student.account or getattr(student.person, course.asks))
-            if not is_identifiable and not getattr(person, course.asks):
+            is_known = student and (student.account or enrolment.is_identifiable(student.person, course.asks))
+            if not is_known and not enrolment.is_identifiable(person, course.asks):
                 lacks = RosterConflicts.lacks_id if course.asks == "id" else RosterConflicts.lacks_email
                 self.conflicts[line] = RowConflict(lacks())
         same = set(upload.same_students)

@@ -22,6 +22,7 @@ class CourseErrors(Texts):
     last_owner = Text("A course needs at least one owner.")
     login_taken = Text("Another staff member has this login.")
     not_on_roster = Text("{identity} isn't on this course's roster. Ask your instructor to add you.")
+    dropped = Text("You're no longer in this course. If that's a mistake, ask your instructor.")
     on_roster_already = Text("{identity} is already on the roster.")
     merge_needs_other = Text("Choose a different student who hasn't dropped the course.")
     merge_of_accounts = Text("These are two accounts on the learning platform, so they can't be merged here.")

@@ -15,13 +15,22 @@ def issue(course: Course, person: Staff | Student, signer: Signer) -> str:
 
 def holder(course: Course, token: str, signer: Signer) -> Staff | Student | None:
     """Return the person whose token this is, or None if it is forged or revoked, or the student has dropped."""
+    person = _owner(course, token, signer)
+    return None if isinstance(person, Student) and person.dropped else person
+
+
+def has_dropped(course: Course, token: str, signer: Signer) -> bool:
+    """Return whether a token would be valid if its student were still in the course."""
+    person = _owner(course, token, signer)
+    return isinstance(person, Student) and person.dropped
+
+
+def _owner(course: Course, token: str, signer: Signer) -> Staff | Student | None:
     capability = unseal(token, _scope(course), signer, now=0)
     if capability is None:
         return None
     person = course.staff.get(capability.member) or course.students.get(capability.member)
-    if person is None or _role(person) != capability.role or (isinstance(person, Student) and person.dropped):
-        return None
-    return person
+    return person if person is not None and _role(person) == capability.role else None
 
 
 def _scope(course: Course) -> str:

@@ -170,10 +170,12 @@ def _choose_identity(
     if not state.settings.open:
         raise RequestError("homework_closed", Errors.homework_closed(), where="homework", status=403)
     roster = state.roster
-    entry = roster.pick(typed, state.asks)
+    entry = roster.pick_by_identifier(typed) if state.identifiers else roster.pick(typed, state.asks)
     if entry is None:
         identity = read_identity(typed)
-        if state.asks == "name" and not sure:
+        if state.identifiers and sure:
+            roster.check_unlisted(identity)
+        elif state.asks == "name" and not (sure or state.identifiers):
             roster.check_namesake(identity)
     else:
         # The student sees their identity, so it has no identifier other than the one that they entered.
@@ -186,5 +188,5 @@ def _choose_identity(
         return roster.unique_identity(identity, MAX_IDENTITY_LENGTH), entry.id if entry is not None else None
     if student is not None and holder == student.id:
         return student.identity, roster.members[holder].picked
-    says = Errors.identity_taken(identity)
+    says = Errors.identity_taken(read_identity(typed) if state.identifiers else identity)
     raise RequestError("identity_taken", says, where="identity", legal=Legal.personal_link(), status=409)

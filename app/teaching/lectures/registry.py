@@ -24,7 +24,7 @@ from app.teaching.lectures.forgetting import forget_lecture
 from app.teaching.lectures.records import LectureOpened, MemberJoined
 from app.teaching.lectures.session import LectureSession
 from app.teaching.lectures.state import LectureState, Member
-from app.teaching.roster.entries import key_of
+from app.teaching.roster.entries import RosterEntry, key_of
 from app.teaching.roster.names import (
     MAX_NAME_LENGTH,
     new_pseudonym,
@@ -125,19 +125,24 @@ class LectureRegistry(Registry[LectureSession]):
     # Members
 
     async def join(
-        self, session: LectureSession, typed: str, role: Role, member: Member | None, *, picked: bool = False
+        self,
+        session: LectureSession,
+        typed: str,
+        role: Role,
+        member: Member | None,
+        *,
+        picked: bool = False,
+        sure: bool = False,
     ) -> Joined:
         """Add a member to a lecture, unless the client already is that `member`.
 
-        A name that was `picked` from the roster links the member to its entry.
+        A name that was `picked` from the roster links the member to its entry, and so does an identifier.
         """
         if member is not None:
             return Joined(session, member, is_new=False)
-        entry = session.state.roster.pick(typed, "name") if picked else None
-        if picked and entry is None:
-            session.state.roster.check_namesake(typed)
-        name = read_name(printable(entry.person.name)[:MAX_NAME_LENGTH] if entry is not None else typed)
         async with session.lock:
+            entry = _choose_entry(session.state, typed, role, picked=picked, sure=sure)
+            name = read_name(printable(entry.person.name)[:MAX_NAME_LENGTH] if entry is not None else typed)
             self._check_can_join(session)
             joined = await self._add(session, name, role)
             if entry is not None:
@@ -266,3 +271,21 @@ class LectureRegistry(Registry[LectureSession]):
             replace(joined, account=account.id, person=person_fields(account.person)) if account else joined
         )
         return Joined(session, state.members[identity], renamed=unique != name)
+
+
+def _choose_entry(state: LectureState, typed: str, role: Role, *, picked: bool, sure: bool) -> RosterEntry | None:
+    """Return the roster entry of a new member, or None for one who isn't on the roster. Raises RequestError."""
+    roster = state.roster
+    if not (state.identifiers and state.admits_by_name):
+        entry = roster.pick(typed, "name") if picked else None
+        if picked and entry is None:
+            roster.check_namesake(typed)
+        return entry
+    entry = roster.pick_by_identifier(typed)
+    if entry is not None and entry.id in roster.matching.holders:
+        raise RequestError("identity_taken", Errors.identity_taken(printable(typed)), where="name", status=409)
+    if entry is None:
+        if role == "learner" and not sure:
+            raise RequestError("not_listed", Errors.not_on_list(read_name(typed)), where="name", status=409)
+        roster.check_unlisted(read_name(typed))
+    return entry

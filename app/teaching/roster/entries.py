@@ -11,7 +11,7 @@ from typing import Final, Literal, get_args
 from app.common.errors import RequestError
 from app.teaching.roster.names import distinct, printable
 from app.teaching.roster.texts import RosterErrors
-from app.teaching.roster_files.people import Person, PersonIndex, match, plain
+from app.teaching.roster_files.people import Person, PersonIndex, called, match, plain
 from raft_core.phrase import Text
 
 Field = Literal["name", "id", "email", "login"]
@@ -28,6 +28,17 @@ PROOFS: Final[Mapping[Field, Text]] = {
 def key_of(person: Person) -> str:
     """Return a person's best identifier. The API and the journal use it to link a member to an entry."""
     return person.id or person.login or person.email or person.canvas_id or person.name
+
+
+def field_of(person: Person) -> Field:
+    """Return the kind of a person's best identifier, or "name" if they have none that they would know."""
+    return next((by for by in PROOFS if getattr(person, by)), "name")
+
+
+def accepted_fields(people: Iterable[Person]) -> list[Field]:
+    """Return the kinds of value that people enter if each is asked for their best identifier, the best first."""
+    used = set(map(field_of, people))
+    return [by for by in PROOFS if by in used] + (["name"] if "name" in used or not used else [])
 
 
 @dataclass(slots=True)
@@ -132,9 +143,9 @@ class Roster:
         self._by_account: dict[str, RosterMember] = {}
         self._links: Mapping[str, str] = {}
         self._matching: Matching | None = None
-        for entry in self.entries.values():
-            entry.label = entry.public_label = entry.person.name
         self._list([entry for entry in self.entries.values() if not entry.dropped])
+        # A dropped student still makes a name ambiguous, or they could pick their namesake's entry.
+        _label(list(self.entries.values()))
 
     # Entries
 
@@ -175,6 +186,19 @@ class Roster:
         wanted, index = _normalize(typed), self._index.by_value
         return next((index[by, wanted] for by in fields or FIELDS if (by, wanted) in index), None)
 
+    def pick_by_identifier(self, typed: str) -> RosterEntry | None:
+        """Return the listed entry whose best identifier was typed, unless another entry has that value too.
+
+        Classmates know a name or an e-mail address, so these identify only a student who has nothing better.
+        """
+        found = [entry for by in FIELDS if (entry := self.pick(typed, by)) and field_of(entry.person) == by]
+        return found[0] if len(found) == 1 else None
+
+    def check_unlisted(self, typed: str) -> None:
+        """Raise RequestError if somebody who joins under this name would be matched with an entry."""
+        if self._index.people.match([called(typed)]) or _normalize(typed) in self._index.namesakes:
+            raise RequestError("identifier_needed", RosterErrors.identifier_needed(), where="identity", status=409)
+
     def check_namesake(self, typed: str) -> None:
         """Raise RequestError if a name that `pick` does not know belongs to namesakes.
 
@@ -196,17 +220,11 @@ class Roster:
     def _list(self, listed: Sequence[RosterEntry]) -> None:
         for entry in self.listed:
             entry.dropped = True
-        names = [_normalize(entry.person.name) for entry in listed]
-        counts, seen = Counter(names), Counter[str]()
-        for entry, name in zip(listed, names, strict=True):
-            person, entry.dropped = entry.person, False
-            seen[name] += 1
-            suffix = key_of(person) if person.has_identifier else seen[name]
-            entry.label = person.name if counts[name] == 1 else f"{person.name} ({suffix})"
-            is_bare = counts[name] == 1 or entry.proof is not None
-            entry.public_label = person.name if is_bare else f"{person.name} ({seen[name]})"
+        _label(listed)
+        for entry in listed:
+            entry.dropped = False
             # Earlier keys stay, so that links survive when the list gains or changes identifiers.
-            self._by_key[key_of(person)] = entry
+            self._by_key[key_of(entry.person)] = entry
         self._index, self._matching = _Index(listed), None
 
     # Members
@@ -308,6 +326,19 @@ class Roster:
 def offered_names(entries: Iterable[RosterEntry]) -> list[str]:
     """Return the names from which a visitor picks. They contain no identifier, so namesakes appear once."""
     return list(dict.fromkeys(entry.public_label for entry in entries))
+
+
+def _label(entries: Sequence[RosterEntry]) -> None:
+    """Set the labels that distinguish namesakes."""
+    names = [_normalize(entry.person.name) for entry in entries]
+    counts, seen = Counter(names), Counter[str]()
+    for entry, name in zip(entries, names, strict=True):
+        person = entry.person
+        seen[name] += 1
+        suffix = key_of(person) if person.has_identifier else seen[name]
+        entry.label = person.name if counts[name] == 1 else f"{person.name} ({suffix})"
+        is_bare = counts[name] == 1 or entry.proof is not None
+        entry.public_label = person.name if is_bare else f"{person.name} ({seen[name]})"
 
 
 def _normalize(text: str) -> str:

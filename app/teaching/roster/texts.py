@@ -19,6 +19,10 @@ class RosterErrors(Texts):
     namesake_login = Text("Several students are named {name}. Enter your login too.")
     namesake_email = Text("Several students are named {name}. Enter your email address too.")
     wrong_identifier = Text("The list has no {name} with “{value}”. Check it for typos, or ask your instructor.")
+    identifier_needed = Text(
+        "You can't join under this name. If it's yours, enter the student ID, login or email address that your "
+        "instructor has for you."
+    )
     too_many_joins = Text("Too many names were chosen or released from your network. Wait a moment and try again.")
     name_is_graded = Text("Work was already graded under this name. Ask your instructor to correct the name.")
     stale_preview = Text("The course roster has changed since this preview. Check it again.")

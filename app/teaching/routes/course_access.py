@@ -30,6 +30,7 @@ from app.teaching.lectures.forgetting import forget_member, has_work
 from app.teaching.lectures.registry import Joined
 from app.teaching.lectures.session import LectureSession
 from app.teaching.lectures.state import Member
+from app.teaching.roster_files.people import plain
 from app.teaching.sessions.state import SessionState
 
 KEY_HOLDER: Final = Staff("", "Instructor key", "owner", joined=True)
@@ -52,6 +53,16 @@ class CourseAccess:
         """Return the requesting student, or None. An implicit course ignores the sign-on header."""
         user = signed_on_user(connection) if not course.is_implicit else None
         return (course.student_by_login(user) if user else None) or self._by_cookie(connection, course, Student)
+
+    def has_dropped(self, connection: HTTPConnection, course: Course) -> bool:
+        """Return whether the client is known only as a student who is no longer in the course."""
+        if self.student(connection, course) is not None:
+            return False
+        if user := plain(signed_on_user(connection) or ""):
+            people = (each.person for each in course.students.values() if each.dropped)
+            if any(user in (plain(each.login), plain(each.email)) for each in people):
+                return True
+        return tokens.has_dropped(course, read_cookie(connection, cookie_name(course, Student)), self._context.signer)
 
     def staff(self, connection: HTTPConnection, course: Course) -> Staff | None:
         """Return the requesting staff member, or None. In a preview, even the instructor key is only a student."""
@@ -81,6 +92,8 @@ class CourseAccess:
     async def sign_in(self, course: Course, token: str) -> Staff | Student:
         """Return the person whose personal link has this token, and record that they have joined."""
         person = tokens.holder(course, token, self._context.signer)
+        if tokens.has_dropped(course, token, self._context.signer):
+            raise RequestError("not_on_roster", CourseErrors.dropped(), where="token", status=403)
         if person is None:
             raise RequestError("bad_ticket", CourseErrors.link_not_valid(), where="token", status=403)
         if isinstance(person, Student):
@@ -240,7 +253,8 @@ class CourseAccess:
     async def _require_student(self, connection: HTTPConnection, course: Course) -> Student:
         student = self.student(connection, course)
         if student is None:
-            says, legal = CourseErrors.identify_in_course(), f"/courses/{course.id}/me"
+            says = CourseErrors.dropped() if self.has_dropped(connection, course) else CourseErrors.identify_in_course()
+            legal = f"/courses/{course.id}/me"
             raise RequestError("identify_in_course", says, where="cookie", legal=legal, status=403)
         await enrolment.mark_joined(course, student)
         return student

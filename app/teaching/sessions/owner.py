@@ -6,6 +6,8 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Protocol
 
+from app.teaching.roster.entries import Field
+
 
 @dataclass(slots=True, frozen=True)
 class SessionSettings:
@@ -34,6 +36,10 @@ class Owner(Protocol):
     @property
     def is_implicit(self) -> bool:
         """Whether the course exists only for this lecture or homework."""
+
+    @property
+    def identifiers(self) -> list[Field]:
+        """The kinds of value that students enter if each must enter their best identifier, or else none."""
 
     @property
     def last_day(self) -> int:

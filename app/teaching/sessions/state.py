@@ -9,7 +9,7 @@ from typing import assert_never
 
 from app.teaching.event_log.records import AttemptDeleted, MemberForgotten, Tidied
 from app.teaching.event_log.state import EventSourced
-from app.teaching.roster.entries import Roster, key_of
+from app.teaching.roster.entries import Field, Roster, key_of
 from app.teaching.roster_files.people import Person, plain
 from app.teaching.sessions.owner import Owner, SessionSettings
 from app.teaching.sessions.records import (
@@ -76,6 +76,11 @@ class SessionState(EventSourced):
     def admits_by_name(self) -> bool:
         """Whether students join with the code and a name, instead of signing in to the course."""
         return self.owner is not None and self.owner.is_implicit
+
+    @property
+    def identifiers(self) -> list[Field]:
+        """The kinds of value that students enter if each must enter their best identifier, or else none."""
+        return self.owner.identifiers if self.owner is not None else []
 
     @property
     def public_course(self) -> str | None:

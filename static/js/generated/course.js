@@ -16,7 +16,7 @@
  * @property {string} title
  * @property {string} owner
  * @property {number} ends
- * @property {"name"|"id"|"email"} [asks]
+ * @property {"identifier"|"name"|"id"|"email"} [asks]
  * @property {boolean|null} [self_enrol]
  * @property {string} [roster]
  * @property {NewAssignment[]} [assignments]
@@ -32,7 +32,7 @@
  * @property {string|null} [version]
  * @property {string|null} [title]
  * @property {number|null} [ends]
- * @property {"name"|"id"|"email"|null} [asks]
+ * @property {"identifier"|"name"|"id"|"email"|null} [asks]
  * @property {boolean|null} [self_enrol]
  * @property {string|null} [time_zone]
  */
@@ -97,7 +97,7 @@
  * @property {string} time_zone
  * @property {string} version
  * @property {Staff} you
- * @property {"name"|"id"|"email"} asks
+ * @property {"identifier"|"name"|"id"|"email"} asks
  * @property {boolean} self_enrol
  * @property {boolean} sign_on
  * @property {Staff[]} staff

@@ -167,15 +167,18 @@
 /**
  * The data of the form with which a student joins a course. `you` is their label if they have already joined.
  *
- * `names` are the unclaimed names, without identifiers, if the course asks for names. With `sign_on`, only the proxy
- * or a personal link identifies students, and `user` is the name that the proxy sent.
+ * `accepts` has the kinds of value that students enter. If that is only their name, `names` are the unclaimed ones.
+ * With `sign_on`, only the proxy or a personal link identifies students, and `user` is the name that the proxy sent.
+ * `dropped` is true if the client was signed in as a student who is no longer in the course.
  * @typedef {object} Welcome
  * @property {string} id
  * @property {string} title
- * @property {"name"|"id"|"email"} asks
+ * @property {"identifier"|"name"|"id"|"email"} asks
  * @property {boolean} self_enrol
+ * @property {("name"|"id"|"email"|"login")[]} accepts
  * @property {string[]} names
  * @property {string|null} you
+ * @property {boolean} dropped
  * @property {boolean} is_staff
  * @property {boolean} sign_on
  * @property {string|null} user

@@ -155,17 +155,15 @@ def test_a_small_course(page: Page, new_context: NewContext, server: Server, tmp
     owner.press("Link for students")
     link = read_link(page)
 
-    # One of the namesakes picks the wrong entry first.
+    # One of the namesakes enters the wrong ID first.
     wei, namesake = (StudentPage(new_context().new_page()) for _ in range(2))
     namesake.page.goto(link)
-    namesake.identify(WEI)
+    namesake.enter_id("1001")
     namesake.press("This isn't me")
     submit_dialog(namesake.page, "Choose again")
-    namesake.identify(NAMESAKE)
+    namesake.enter_id("1002")
     wei.page.goto(link)
-    wei.identify(WEI)
-    # Chromium logs every response with an error status, here the question to a namesake.
-    watch.errors[:] = [said for said in watch.errors if "409" not in said]
+    wei.enter_id("1001")
 
     lecture(owner, "Lecture 1", {wei: STANDS, namesake: ASKS})
     lecture(assistant, "Lecture 2", {wei: STANDS})

@@ -18,7 +18,6 @@ def test_folder_is_handed_in_and_its_score_is_checked(page, watch, new_context, 
     staff = StaffPage(page)
     page.goto(f"{url}#assignments/new/project")
     page.get_by_label("Title").fill("Project")
-    page.get_by_text("More dates, late work and points").click()
     page.get_by_label("Points in the gradebook").fill("20")
     staff.press("Add to the course")
     expect(staff.item("Project")).to_be_visible()
@@ -33,11 +32,14 @@ def test_folder_is_handed_in_and_its_score_is_checked(page, watch, new_context, 
 
     student = StudentPage(new_context().new_page())
     student.page.goto(f"{url}/me")
-    student.identify("Ada Lovelace")
+    student.enter_id("S1")
     student.press("Hand in: Project")
     dialog = student.page.get_by_role("dialog")
     dialog.get_by_label("Programming language").select_option("rust")
     expect(dialog.locator("code")).to_contain_text("report.json target/release/my-raft")
+    dialog.get_by_label("Report file").set_input_files(folder / "Cargo.lock")
+    dialog.get_by_role("button", name="Hand in").click()
+    expect(dialog.get_by_role("alert")).to_contain_text("This isn't a test report")
     dialog.get_by_label("Report file").set_input_files(folder / "report.json")
     dialog.get_by_role("button", name="Hand in").click()
     expect(dialog.get_by_role("alert")).to_contain_text("Choose the folder that contains your source code")
@@ -48,6 +50,7 @@ def test_folder_is_handed_in_and_its_score_is_checked(page, watch, new_context, 
     expect(student.item("Project")).to_contain_text("Handed in")
 
     page.goto(url)
+    expect(staff.item("Project")).to_contain_text("1 handed in and waiting to be checked")
     staff.press("Check scores: Project")
     with page.expect_download() as download:
         page.get_by_role("link", name="Download 1 hand-in").click()

@@ -9,6 +9,7 @@ HOMEWORK = {
     "title": "Week 3",
     "lesson": "the-raft-algorithm",
     "scenarios": ["an-election"],
+    "asks": "name",
     "students": "name,id\nWei Wang,S1\nWei Wang,S2\nAda Lovelace,S3\n",
 }
 

@@ -54,10 +54,10 @@ EXPLANATION: Final = "it increments its term (currentTerm), votes for itself"
 
 
 def join(new_context: NewContext, address: str, name: str, *, on_a_phone: bool = False) -> Person:
-    """Join through the link, picking a name from the class list."""
+    """Join through the link, with the ID that the class list has for a name."""
     page = (new_context(390, 844, has_touch=True, is_mobile=True) if on_a_phone else new_context()).new_page()
     page.goto(address)
-    page.get_by_role("combobox", name="Your name").select_option(name)
+    page.get_by_role("textbox", name="Your student ID").fill(CLASS_LIST.partition(name)[2].split(",")[1])
     page.get_by_role("button", name="Join").click()
     person = Person(page, Lab(page), name)
     person.lab.ready()
@@ -109,7 +109,7 @@ def homework(page: Page, new_context: NewContext, server: Server) -> None:
 
     own = new_context(390, 844).new_page()
     own.goto(f"http://{link}")
-    own.get_by_role("combobox", name="Your name").select_option("Amara Diallo")
+    own.get_by_role("textbox", name="Your student ID").fill("S1")
     own.get_by_role("button", name="Begin").click()
     own.get_by_role("link", name="Start: Leader election").click()
     amara = Person(own, Lab(own), "Amara Diallo")

@@ -36,7 +36,7 @@ class NewCourse(CourseRequest):
     title: Line
     owner: Line
     ends: Time
-    asks: Asks = "name"
+    asks: Asks = "identifier"
     self_enrol: bool | None = None
     roster: str = ""
     assignments: list[NewAssignment] = Field(default_factory=list, max_length=200)

@@ -14,7 +14,8 @@ from app.common.wire.course.base import (
 from app.common.wire.course.changes import NamedEffect
 
 StaffRole = Literal["owner", "assistant"]
-Asks = Literal["name", "id", "email"]
+Asks = Literal["identifier", "name", "id", "email"]
+"""What students enter. "identifier" is the first of their ID, login, e-mail address and name that the roster has."""
 RequestKind = Literal["delete_work", "release"]
 
 
@@ -181,16 +182,19 @@ class NameMatch(TypedDict):
 class Welcome(TypedDict):
     """The data of the form with which a student joins a course. `you` is their label if they have already joined.
 
-    `names` are the unclaimed names, without identifiers, if the course asks for names. With `sign_on`, only the proxy
-    or a personal link identifies students, and `user` is the name that the proxy sent.
+    `accepts` has the kinds of value that students enter. If that is only their name, `names` are the unclaimed ones.
+    With `sign_on`, only the proxy or a personal link identifies students, and `user` is the name that the proxy sent.
+    `dropped` is true if the client was signed in as a student who is no longer in the course.
     """
 
     id: str
     title: str
     asks: Asks
     self_enrol: bool
+    accepts: list[Literal["name", "id", "email", "login"]]
     names: list[str]
     you: str | None
+    dropped: bool
     is_staff: bool
     sign_on: bool
     user: str | None

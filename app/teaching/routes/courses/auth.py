@@ -38,8 +38,10 @@ class CourseAuth(Auth):
         course = self._registry.find(identity)
         student = self.courses.student(request, course)
         if student is None:
-            legal = "POST /api/courses/ID/me"
-            raise RequestError("not_identified", CourseErrors.not_identified(), where="cookie", legal=legal, status=401)
+            says = (
+                CourseErrors.dropped() if self.courses.has_dropped(request, course) else CourseErrors.not_identified()
+            )
+            raise RequestError("not_identified", says, where="cookie", legal="POST /api/courses/ID/me", status=401)
         return course, student
 
     async def link_members(self, course: Course) -> None:

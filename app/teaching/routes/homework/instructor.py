@@ -54,11 +54,13 @@ def collection_router(context: Context) -> APIRouter:
         body = await auth.body(request, CreateHomeworkRequest, MAX_TABLE_BYTES)
         auth.check_instructor(request)
         fields = body.model_dump(exclude={"students"})
+        # Only the course stores "identifier", which falls back to names.
+        fields["asks"] = "name" if body.asks == "identifier" else body.asks
         fields["weights"] = {**HOMEWORK_WEIGHTS, **body.weights.model_dump(exclude_none=True)}
         lesson = find_lesson(context.catalogue, body.lesson, body.scenarios)
         people = read_upload(body.students)
         homework = await registry.set(fields, lesson)
-        await create_implicit_course(context.courses, homework, people)
+        await create_implicit_course(context.courses, homework, people, body.asks)
         return results_response(context, homework, 201)
 
     return router

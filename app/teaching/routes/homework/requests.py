@@ -11,9 +11,9 @@ from starlette.responses import Response
 from app.common.errors import RequestError
 from app.common.http.request_body import MAX_UPLOAD_BYTES
 from app.common.texts import Errors
+from app.common.wire.course.people import Asks
 from app.teaching.auth.tokens import read_cookie, set_cookie
 from app.teaching.context import Context
-from app.teaching.homework.records import IdentityKind
 from app.teaching.homework.session import HomeworkSession
 from app.teaching.homework.state import MAX_DUE, HomeworkStudent
 from app.teaching.routes.requests import Auth, Body
@@ -39,7 +39,7 @@ class CreateHomeworkRequest(Body):
     lesson: str = Field(max_length=200)
     scenarios: list[str] = Field(default_factory=list, max_length=200)
     due: int | None = Field(None, ge=0, le=MAX_DUE, description="seconds since 1970")
-    asks: IdentityKind = "name"
+    asks: Asks = "identifier"
     late_per_day: float = Field(0, ge=0, le=100)
     unsigned: float = Field(0, ge=0, le=100)
     weights: Weights = Weights()

@@ -68,10 +68,12 @@ def enrolment_router(context: Context) -> APIRouter:
             student = await auth.courses.begin_homework(request, homework, required=False)
         if student is None and state.admits_by_name and state.resource_link is not None:
             raise RequestError("opens_elsewhere", Errors.opens_in_course(), where="homework", status=403)
-        free = offered_names(state.roster.free) if state.asks == "name" and state.admits_by_name else []
+        accepts = state.identifiers or [state.asks]
+        free = offered_names(state.roster.free) if accepts == ["name"] and state.admits_by_name else []
         you = student.identity if student is not None else None
         return JSONResponse(
-            {**homework_document(state, homework.catalogue), "names": free, "you": you}, headers=NO_STORE
+            {**homework_document(state, homework.catalogue), "accepts": accepts, "names": free, "you": you},
+            headers=NO_STORE,
         )
 
     @router.post("/begin")

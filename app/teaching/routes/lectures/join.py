@@ -93,7 +93,7 @@ def opening_router(context: Context, lectures: LectureRegistry) -> APIRouter:
         lectures.check_space()
         room = await new_room(context, request, body)
         joined = await lectures.open(body.title, body.name, room)
-        await create_implicit_course(context.courses, joined.session, people)
+        await create_implicit_course(context.courses, joined.session, people, body.asks)
         return _welcome(request, lectures, joined)
 
     @router.get("/api/classes")
@@ -171,7 +171,7 @@ def joining_router(context: Context, lectures: LectureRegistry) -> APIRouter:
         body = await auth.body(request, CodeRequest)
         session = lectures.look(body.code, address_of(request))
         member = auth.courses.lecture_member(request, session)
-        presenter = session.state.presenter
+        presenter, accepts = session.state.presenter, session.state.identifiers or ["name"]
         return JSONResponse(
             {
                 "class": session.state.id,
@@ -179,7 +179,8 @@ def joining_router(context: Context, lectures: LectureRegistry) -> APIRouter:
                 "presenter": presenter.name if presenter is not None else "",
                 "locked": session.state.locked,
                 "you": member.name if member is not None else None,
-                "names": session.state.free_names if session.state.admits_by_name else [],
+                "accepts": accepts,
+                "names": session.state.free_names if session.state.admits_by_name and accepts == ["name"] else [],
                 "course": session.state.public_course,
             }
         )
@@ -198,7 +199,7 @@ def joining_router(context: Context, lectures: LectureRegistry) -> APIRouter:
         if member is not None:
             return _welcome(request, lectures, Joined(session, member, is_new=False))
         with lectures.joins.joining(session.state.id, address_of(request), context.settings.max_members):
-            joined = await lectures.join(session, body.name, body.role, None, picked=body.picked)
+            joined = await lectures.join(session, body.name, body.role, None, picked=body.picked, sure=body.sure)
         await context.courses.link_members(session.state)
         return _welcome(request, lectures, joined)
 

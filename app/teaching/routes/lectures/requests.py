@@ -41,6 +41,7 @@ class CreateLectureRequest(Body):
     scenario: str | None = Field(None, max_length=200)
     students: str = Field("", description="the roster")
     choices: TableChoices | None = Field(None, description="how to read the roster")
+    asks: Literal["identifier", "name"] = "identifier"
 
 
 class MoveLectureRequest(Body):
@@ -57,6 +58,7 @@ class JoinRequest(Body):
     name: str = Field("", max_length=400)
     role: Literal["learner", "viewer"] = "learner"
     picked: bool = Field(False, description="the name is one of the roster")
+    sure: bool = Field(False, description="join although the name is no identifier on the roster")
 
 
 class TicketRequest(Body):

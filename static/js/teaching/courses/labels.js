@@ -23,7 +23,12 @@ export const KIND_LABELS = {
   project: t("Project"),
 };
 
-export const IDENTITY_OPTIONS = { name: t("their name"), id: t("their student ID"), email: t("their email address") };
+export const IDENTITY_OPTIONS = {
+  identifier: t("their roster identifier"),
+  name: t("their name"),
+  id: t("their student ID"),
+  email: t("their email address"),
+};
 
 /** @type {Record<string, string>} */
 export const STAFF_ROLES = { owner: t("Owner"), assistant: t("Assistant") };

@@ -10,6 +10,7 @@ import { at } from "../../page/base.js";
 import { zoneName } from "../../words/dates.js";
 import { t } from "../../words/translate.js";
 import { authenticate } from "../shared/instructor.js";
+import { offerSignOut } from "../shared/sign_out.js";
 import { muted } from "../shared/templates.js";
 import { courseState, courseValues, settingFields, titleField } from "./course_fields.js";
 import { courseLinks } from "./course_links.js";
@@ -28,13 +29,20 @@ const copied = new URLSearchParams(location.hash.slice(1)).get("copy");
  * @param {ListedCourse[]} courses
  */
 function creationForm(hasKey, courses) {
-  const initial = courseState({ title: "", ends: Date.now() / 1000 + TERM_S, asks: "name", time_zone: zoneName() });
+  const initial = courseState({
+    title: "",
+    ends: Date.now() / 1000 + TERM_S,
+    asks: "identifier",
+    time_zone: zoneName(),
+  });
   const state = { ...initial, owner: "", key: "" };
   const taught = courses.filter(({ role }) => role !== "student");
   const schedule = createSchedule(plans, taught, copied, () => state.time_zone, (course) => {
     if (course) {
       const time_zone = course.time_zone || state.time_zone;
-      Object.assign(state, { title: state.title || course.title, asks: course.asks, time_zone });
+      // A list of names is never copied, because it was the default of earlier versions.
+      const asks = course.asks === "name" ? initial.asks : course.asks;
+      Object.assign(state, { title: state.title || course.title, asks, time_zone });
     }
     form.draw();
   });
@@ -103,6 +111,7 @@ function keyForm() {
 }
 
 async function show() {
+  void offerSignOut();
   try {
     const { courses, may_create } = /** @type {CourseList} */ (await ask("GET", "/courses"));
     const list = courses.length > 0 ? courseLinks(courses) : muted(

@@ -23,6 +23,7 @@ import { t } from "../../words/translate.js";
 import { setTimeZone, shownDate, shownDeadline } from "../../words/dates.js";
 import { withSkipped } from "./progress.js";
 import { drawWeights } from "./weights.js";
+import { offerSignOut } from "../shared/sign_out.js";
 import { identityForm } from "../shared/identity_form.js";
 
 const IDENTITY_HINTS = {
@@ -77,19 +78,19 @@ function head({ title, lesson, due, open, late_per_day, time_zone }) {
 
 /**
  * Show the form that identifies a student who begins, or who has chosen the wrong name.
- * @param {Task & {names: string[], you: string|null}} task
+ * @param {Task & {accepts: import("../shared/identity_field.js").Kind[], names: string[], you: string|null}} task
  * @param {string} code
  */
 function askWho(task, code) {
-  const { asks, names, you } = task;
+  const { accepts, asks, names, you } = task;
   const renaming = you !== null &&
     t("The name {identity} becomes free again. Your work so far moves to the name you choose.", { identity: you });
   const form = identityForm({
     header: html`${head(task)}${renaming && html`<p>${renaming}</p>`}`,
     footer: renaming && button(t("Cancel"), start),
-    asks,
+    accepts,
     names,
-    says: IDENTITY_HINTS[asks],
+    says: IDENTITY_HINTS[accepts[0] === asks ? asks : "id"],
     submit: t("Begin"),
     confirmation: (identity) => t("Press Begin again to continue as {identity}.", { identity }),
     send(identity, isConfirmed, isPicked) {
@@ -257,6 +258,7 @@ function showOwn(own) {
   // Put the public code in the URL, so that the page can be reloaded and its link shared.
   history.replaceState(null, "", `#${own.code}`);
   linkToCourse(own.course, false);
+  if (!own.course) void offerSignOut();
   shown = own;
   /** @type {Update} */
   function update(changes) {

@@ -3,22 +3,21 @@
 import { button } from "../../page/buttons.js";
 import { html, mount } from "../../page/html.js";
 import { t } from "../../words/translate.js";
-import { ApiError } from "../../api/client.js";
 import { FieldError, listenToForm } from "./form.js";
 import { createIdentityField } from "./identity_field.js";
 
-const IDENTITY_LABELS = { name: t("Your name"), id: t("Your student ID"), email: t("Your email address") };
-
-const ATTRIBUTES = {
-  name: {},
-  id: { autocomplete: "off", maxlength: 100 },
-  email: { type: "email", autocomplete: "email", maxlength: 100 },
-};
-const REFUSALS = ["not_listed", "not_on_roster", "identity_taken", "identity_reserved", "bad_name"];
+const REFUSALS = [
+  "not_listed",
+  "not_on_roster",
+  "identity_taken",
+  "identity_reserved",
+  "identifier_needed",
+  "bad_name",
+];
 
 /**
  * @typedef {object} Options
- * @property {keyof ATTRIBUTES} asks
+ * @property {import("./identity_field.js").Kind[]} accepts
  * @property {string[]} names the unclaimed names on the roster
  * @property {string} says
  * @property {string} submit
@@ -30,8 +29,8 @@ const REFUSALS = ["not_listed", "not_on_roster", "identity_taken", "identity_res
  */
 
 /** @param {Options} options */
-export function identityForm({ asks, names, says, submit, header, footer, confirmation, send, onDone }) {
-  const who = createIdentityField({ label: IDENTITY_LABELS[asks], says, names, attributes: ATTRIBUTES[asks] });
+export function identityForm({ accepts, names, says, submit, header, footer, confirmation, send, onDone }) {
+  const who = createIdentityField({ accepts, says, names });
   const form = mount(html`
     <form class="cl-form" novalidate>
       ${header}${who.node}
@@ -39,16 +38,10 @@ export function identityForm({ asks, names, says, submit, header, footer, confir
       ${button(submit, null, { look: "primary big", type: "submit" })}${footer}
     </form>
   `);
-  /** The unlisted identity that the student was warned about. Submitting it again confirms it. */
-  let warned = "";
   listenToForm(form, "", Object.fromEntries(REFUSALS.map((code) => [code, "who"])), async () => {
     const identity = who.value();
     if (!identity) throw new FieldError("who", t("Tell us who you are."));
-    const response = await who.answer(send(identity, identity === warned, who.picked())).catch((error) => {
-      if (error.code !== "not_listed") throw error;
-      warned = identity;
-      throw new ApiError(error.code, error.message, `${error.advice} ${confirmation(identity)}`);
-    });
+    const response = await who.answer(send(identity, who.confirmed(), who.picked()), confirmation(identity));
     if (response) await onDone(response);
   });
   return form;

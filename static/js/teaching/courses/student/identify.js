@@ -6,13 +6,18 @@ import { html } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
 import { emptyPage, muted } from "../../shared/templates.js";
 import { api } from "../page.js";
+import { signOutButton } from "./account.js";
 import { identityForm } from "../../shared/identity_form.js";
 
 /**
  * @param {Welcome} welcome
  * @param {() => Promise<void>} onIdentified
  */
-export function identifyForm({ title, asks, names, self_enrol, sign_on, user, platform }, onIdentified) {
+export function identifyForm({ title, accepts, names, self_enrol, sign_on, user, platform, dropped }, onIdentified) {
+  if (dropped) {
+    const says = t("You're no longer in this course. If that's a mistake, ask your instructor.");
+    return emptyPage(title, says, !user && signOutButton());
+  }
   if (platform || (sign_on && !(user && self_enrol))) {
     return emptyPage(
       title,
@@ -22,7 +27,7 @@ export function identifyForm({ title, asks, names, self_enrol, sign_on, user, pl
     );
   }
   const form = identityForm({
-    asks,
+    accepts,
     names,
     says: t("You only do this once. All your work in the course is graded under this identity."),
     submit: t("Enter the course"),

@@ -11,19 +11,19 @@ import { enterThroughCourse } from "../../shared/way_back.js";
 
 const LETTERS = 6;
 /**
- * The name picker, if the lecture has a roster.
+ * The name picker or the field for an identifier, if the lecture has a roster.
  * @type {ReturnType<typeof createIdentityField>|null}
  */
 let who = null;
 
-/** @param {string[]} names */
-function offerNames(names) {
+/** @param {{accepts: import("../../shared/identity_field.js").Kind[], names: string[]}} found */
+function askWho({ accepts, names }) {
   who?.node.remove();
   const typed = /** @type {HTMLElement} */ (input("name").closest(".field"));
-  typed.hidden = names.length > 0;
-  who = names.length > 0
+  typed.hidden = names.length > 0 || accepts[0] !== "name";
+  who = typed.hidden
     ? createIdentityField({
-      label: t("Your name"),
+      accepts,
       says: t("If you were in the lecture before, ask your instructor to let you back in."),
       names,
     })
@@ -58,7 +58,7 @@ async function look() {
     return found.you ? location.replace(labOf(found.class)) : enterThroughCourse(found.course, found.class);
   }
   const about = t("{title}, with {presenter}.", { title: found.title, presenter: found.presenter });
-  offerNames(found.you ? [] : found.names);
+  askWho(found.you ? { accepts: ["name"], names: [] } : found);
   if (!found.you) return say(found.locked ? `${about} ${t("It is locked. Nobody new can join.")}` : about);
   async function forget() {
     const { requested } = await ask("POST", lecturePath(found.class, "/forget"), {});
@@ -78,9 +78,11 @@ async function join() {
   const code = codeOf(input("code").value);
   const name = who ? who.value() : input("name").value.trim();
   if (!code) throw new FieldError("code", t("Enter the lecture code."));
-  if (!name) throw new FieldError(who ? "who" : "name", t("Enter a name for the class to see."));
-  const request = ask("POST", "/classes/join", { code, name, ...(who?.picked() ? { picked: true } : {}) });
-  const joined = await (who?.answer(request) ?? request);
+  if (!name && who) throw new FieldError("who", t("Tell us who you are."));
+  if (!name) throw new FieldError("name", t("Enter a name for the class to see."));
+  const request = ask("POST", "/classes/join", { code, name, picked: who?.picked(), sure: who?.confirmed() });
+  const asGuest = t("Check it for typos. To join as a guest, enter a name for the class to see and press Join twice.");
+  const joined = await (who?.answer(request, asGuest) ?? request);
   if (joined) enter(joined.class);
 }
 

@@ -1,0 +1,53 @@
+"""Signing out takes a user's work off every tab of a shared browser."""
+
+from playwright.sync_api import expect
+
+from tests.app.conftest import make_settings, serve  # noqa: F401 - fixtures
+from tests.browser.classes import open_class, student
+from tests.browser.course_pages import sign_out
+from tests.browser.courses.test_course_points import open_as
+from tests.browser.lab import Lab
+from tests.courses.term import SCENARIO, Term
+
+
+def ignore_refusals(watch):
+    """Chromium logs every response with an error status."""
+    watch.errors[:] = [said for said in watch.errors if "401" not in said and "403" not in said]
+
+
+def test_a_dropped_student_is_told_and_signing_out_closes_their_homework(page, watch, serve):  # noqa: F811
+    term = Term.create(serve(), asks="identifier")
+    homework, ada = term.assign("homework"), term.join("S1")
+    ada.ask("POST", f"{term.mine(homework)}/open", {})
+    open_as(page, term, ada, "/me")
+    lab = Lab(page.context.new_page()).open(f"{term.served.http}/lab?homework={homework['target']}&scenario={SCENARIO}")
+    sign_out(page)
+    expect(page.get_by_label("Your student ID")).to_be_visible()
+    expect(lab.page.locator(".node")).to_have_count(0)
+
+    term.owner.ask("PATCH", f"{term.path}/students/{ada.id}", {"dropped": True})
+    open_as(page, term, ada, "/me")
+    expect(page.get_by_text("You're no longer in this course.")).to_be_visible()
+    sign_out(page)
+    expect(page.get_by_label("Your student ID")).to_be_visible()
+    ignore_refusals(watch)
+
+
+def test_the_instructor_leaves_no_way_into_a_lecture(page, new_context, server, watch):
+    dashboard = open_class(page, server)
+    amara = student(new_context, server, dashboard.code, "Amara")
+    amara.page.get_by_role("button", name="Explore alone").click()
+    expect(dashboard.row("Amara")).to_contain_text("alone")
+    with page.context.expect_page() as opened:
+        dashboard.do("Amara", "View their run")
+    watched = opened.value
+    Lab(watched).ready()
+    assert "key" not in watched.url
+
+    (teach := page.context.new_page()).goto(f"{server.url}/grade")
+    sign_out(teach)
+    expect(teach.get_by_label("Instructor key")).to_be_visible()
+    expect(page.get_by_role("heading", name="You aren't signed in to this lecture")).to_be_visible()
+    expect(watched.get_by_text("You're not in this lecture")).to_be_visible()
+    assert page.context.cookies() == []
+    ignore_refusals(watch)

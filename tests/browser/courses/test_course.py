@@ -66,6 +66,7 @@ def plan(page: Page, server: Server) -> StaffPage:
     page.get_by_label("Lesson", exact=True).select_option(label="The Raft algorithm")
     for box in page.get_by_role("checkbox").all()[1:]:
         box.uncheck()
+    page.get_by_label("Points in the gradebook").fill("100")
     owner.finish_assignment("Week 1")
 
     owner.begin_assignment("Quiz", "Quiz 1")

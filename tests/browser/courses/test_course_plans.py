@@ -138,7 +138,7 @@ def test_homework_needs_only_a_lesson_and_can_be_duplicated(page, server):
     expect(page.get_by_role("group", name="Scenarios").get_by_role("checkbox", checked=True)).to_have_count(9)
     page.get_by_label("Lesson", exact=True).select_option(label="The Raft algorithm")
     expect(page.get_by_label("Title")).to_have_value("The Raft algorithm")
-    expect(page.get_by_label("Points in the gradebook")).to_be_hidden()
+    expect(page.get_by_label("Points in the gradebook")).to_be_visible()
     expect(page.locator(".workload")).to_contain_text("Who can win")
     total, lab, reading, solving = map(int, re.findall(r"\d+", page.locator(".workload b").inner_text()))
     assert total == lab + reading + solving

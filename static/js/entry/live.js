@@ -33,7 +33,7 @@ import { Socket } from "../room/socket.js";
 import { t } from "../words/translate.js";
 import { createStartLogs } from "../views/start_logs/start_logs.js";
 import { scenarioOf } from "../views/lesson/scenario.js";
-import { showNoRoom } from "../views/no_room.js";
+import { showFailure, showNoRoom } from "../views/no_room.js";
 
 /**
  * Watch the files of a lesson that is being edited.
@@ -193,7 +193,10 @@ async function start() {
       });
     }
   } catch (error) {
-    if (!(error instanceof NoRoom)) throw error;
+    if (!(error instanceof NoRoom)) {
+      showFailure(landmark("stage"));
+      throw error;
+    }
     showNoRoom(landmark("stage"), error.message, error.mends ? undefined : error.instead.href, error.instead.says);
   }
 }

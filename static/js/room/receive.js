@@ -45,6 +45,7 @@ function welcome(lab, frame) {
   setPhrases({ ...frame.phrases, ...frame.sentences }, globalThis.document?.documentElement.lang);
   store.setBranches(frame.branches);
   uiState.life = frame.life;
+  uiState.ending = null;
   uiState.opensStep = null;
   uiState.role = frame.role;
   uiState.lesson = frame.lesson;
@@ -297,8 +298,9 @@ function legalWords(legal) {
 function error(lab, frame) {
   lab.pendingActions.delete(frame.request ?? -1);
   if (frame.request === lab.uiState.otherRun?.request) lab.uiState.otherRun = null;
-  // The final error of a room that has ended or does not exist.
-  if (frame.request === null && FATAL_ERRORS.has(frame.code)) {
+  // The final error of a room that has ended or does not exist, or the reason why it admits nobody for now.
+  const isRefused = lab.uiState.life === "" && !lab.uiState.recorded;
+  if (frame.request === null && (FATAL_ERRORS.has(frame.code) || isRefused)) {
     lab.uiState.ending = { says: frame.says, script: frame.script ?? null };
     return;
   }

@@ -17,7 +17,7 @@ const freshAddress = () => location.pathname + location.search;
 export function showNoRoom(root, says, address, instead = t("Open a new one")) {
   const [why, ...mistakes] = says.split("\n");
   const content = html`
-    <div class="empty noroom">
+    <div class="empty noroom" role="alert">
       <b>${t("This lab couldn't be opened")}</b>
       <span>${why}</span>
       ${mistakes.length > 0 && html`<ul class="mistakes mono">${mistakes.map((one) => html`<li>${one}</li>`)}</ul>`}
@@ -33,4 +33,13 @@ export function showNoRoom(root, says, address, instead = t("Open a new one")) {
     history.replaceState(null, "", address ?? freshAddress());
     location.reload();
   });
+}
+
+/**
+ * Say that the lab couldn't start, although the server hasn't refused a room. Usually a script failed to load.
+ * @param {HTMLElement} root
+ */
+export function showFailure(root) {
+  const says = t("A part of the page couldn't be loaded or started. Check your connection and try again.");
+  showNoRoom(root, says, location.href, t("Try again"));
 }

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 
 import pytest
@@ -37,6 +38,35 @@ def test_a_failed_websocket_offers_a_retry(page: Page, server: Server) -> None:
     stage = page.get_by_role("main", name="Cluster")
     expect(stage.get_by_text("No connection to the lab")).to_be_visible()
     expect(stage.get_by_role("button", name="Try now")).to_be_visible()
+    expect(stage.get_by_text("your network blocks WebSockets")).to_be_visible()
+
+
+@pytest.mark.parametrize("size", [(1280, 720), (390, 844)])
+def test_a_beginners_lab_says_why_it_cannot_open(page: Page, server: Server, watch: Watch, size) -> None:
+    address, says = f"{server.url}/lab?lesson=first-steps&scenario=your-first-cluster", "The disk is full."
+    refusal = {"code": "disk_full", "says": says}
+    page.set_viewport_size({"width": size[0], "height": size[1]})
+    page.route("**/api/rooms", lambda route: route.fulfill(status=503, json=refusal), times=1)
+    page.goto(address)
+    expect(page.get_by_role("alert").get_by_text(says)).to_be_in_viewport()
+
+    def refuse(line) -> None:
+        line.send(json.dumps({"type": "error", "request": None, **refusal}))
+        line.close(code=1013, reason="")
+
+    page.route_web_socket(re.compile("/ws/rooms/"), refuse)
+    page.get_by_role("link", name="Open a new one").click()
+    expect(page.locator("#stage").get_by_text(says)).to_be_in_viewport()
+    watch.errors[:] = [said for said in watch.errors if "status of 503" not in said]
+
+
+def test_a_lab_whose_script_fails_to_load_offers_a_retry(page: Page, server: Server, watch: Watch) -> None:
+    page.route("**/homework/working.js", lambda route: route.abort())
+    with page.expect_event("pageerror"):
+        page.goto(f"{server.url}/lab?homework=any&scenario=an-election")
+    expect(page.get_by_role("alert").get_by_text("A part of the page couldn't be loaded")).to_be_visible()
+    expect(page.get_by_role("link", name="Try again")).to_be_visible()
+    watch.errors[:] = [said for said in watch.errors if "ERR_FAILED" not in said and "working.js" not in said]
 
 
 def test_an_unknown_path_shows_the_404_page(page: Page, server: Server, watch: Watch) -> None:

@@ -61,10 +61,22 @@ export function createEmptyRun(send) {
 
 export function createLoading() {
   const discs = Array.from({ length: 5 }, () => el("i"));
-  return el(
+  const reason = el("span", { role: "status" });
+  const node = el(
     "div",
     { class: "empty loading" },
     el("div", { class: "sk" }, ...discs),
     el("b", {}, t("Loading the cluster")),
+    reason,
   );
+  return {
+    node,
+    /** @param {ViewModel} vm */
+    update({ state, connection, ending }) {
+      setHidden(node, state !== null || connection.state === "ended");
+      // A browser doesn't tell a page why a handshake has failed.
+      const says = ending?.says ?? t("The server is down or busy, or your network blocks WebSockets.");
+      setText(reason, connection.state === "lost" ? says : "");
+    },
+  };
 }

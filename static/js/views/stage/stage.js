@@ -6,7 +6,7 @@
 /** @import { Ring } from "./layout.js" */
 
 import { canSend } from "../../input/gestures.js";
-import { el, setAttribute, setHidden, setProperty, setText, svg } from "../../page/elements.js";
+import { el, setAttribute, setProperty, setText, svg } from "../../page/elements.js";
 import { describe } from "../../raft/describe.js";
 import { groupsOf } from "../../raft/links.js";
 import { t } from "../../words/translate.js";
@@ -112,7 +112,14 @@ class Stage {
     this.#header = createHeader(send, () => this.#redraw());
     this.#seat = createEmptySeat(send);
     this.#oneWay = new OneWayButton(this.#layers.oneway, send);
-    root.prepend(this.#drawing, this.#empty.node, this.#header.node, this.#seat.node, this.#loading, this.#description);
+    root.prepend(
+      this.#drawing,
+      this.#empty.node,
+      this.#header.node,
+      this.#seat.node,
+      this.#loading.node,
+      this.#description,
+    );
     this.#zoom = new Zoom(root, this.#drawing);
     this.#space = new StageSpace(root, () => this.#redraw());
     new StageTouch(this.#drawing, send, {
@@ -270,7 +277,7 @@ class Stage {
     this.#last = vm;
     this.#preview.update(vm);
     const ended = vm.connection.state === "ended";
-    setHidden(this.#loading, vm.state !== null || ended);
+    this.#loading.update(vm);
     if (ended && !vm.state && !this.#root.querySelector(".noroom")) showNoRoom(this.#root, vm.ending?.says ?? "");
     if (!vm.state) return false;
     this.#header.update(vm, vm.state);

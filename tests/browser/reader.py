@@ -10,7 +10,12 @@ from tests.browser.lab import Lab
 
 def open_step(lab: Lab, address: str, step: str, number: int) -> Lab:
     """Open a scenario at a step, which is quicker than playing the earlier ones."""
-    lab.open(f"{address}&step={step}").lesson.get_by_role("group", name=f"Step {number} of").wait_for()
+    opened = lab.open(f"{address}&step={step}").lesson.get_by_role("group", name=f"Step {number} of")
+    skip = lab.page.get_by_role("button", name="Skip anyway")
+    opened.or_(skip).first.wait_for()
+    if skip.is_visible():
+        skip.click()
+    opened.wait_for()
     return lab
 
 

@@ -27,7 +27,7 @@ function openPredictions({ uiState: { lesson, questions, shownOutcomes, lockedAn
     const question = step.question ?? "";
     const isSettled = shownOutcomes?.includes(question) || lockedAnswers?.[question];
     const isOpen = (questions.get(question)?.state ?? "open") === "open" && !isSettled;
-    const points = inAssignment?.worth ? inAssignment.worth(question) : null;
+    const points = inAssignment?.worth ? inAssignment.worth(question) ?? 0 : null;
     return step.is_prediction && isOpen && points !== 0 ? [{ ...step, at, points }] : [];
   });
 }
@@ -35,14 +35,9 @@ function openPredictions({ uiState: { lesson, questions, shownOutcomes, lockedAn
 /**
  * Return whether a jump can cost points in the work that a student saves alone.
  * @param {Lab} lab
- * @param {boolean} isFromAddress
  */
-export function isGradedAlone({ uiState }, isFromAddress) {
-  // Links to a step are on the scenario's page, which has shown the answers. Only a run that is under way is protected.
-  const isUnderWay = [...uiState.questions.values()].some(({ state }) => state !== "open");
-  const isAlone = !uiState.inAssignment && !isProjecting() && !isCompactLab();
-  return isAlone && maySaveWork(uiState) && (isUnderWay || !isFromAddress);
-}
+export const isGradedAlone = ({ uiState }) =>
+  !uiState.inAssignment && !isProjecting() && !isCompactLab() && maySaveWork(uiState);
 
 /**
  * Open a step. If that would cost points, first offer the earliest question that is still open.

@@ -43,6 +43,7 @@ def test_a_verdict_has_its_question_and_the_right_answer_even_if_that_option_is_
     lab = Lab(page).open(
         f"{server.url}/lab?lesson=the-raft-algorithm&scenario=a-leader-that-does-not-know&step=old-answer"
     )
+    page.get_by_role("button", name="Skip anyway").click()
     lab.lesson.get_by_role("group", name="Step 4 of").wait_for()
     reader = QuickReader(page)
     while (wanted := reader.next_input()) != "next":

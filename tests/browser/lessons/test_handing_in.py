@@ -82,6 +82,7 @@ def test_the_first_answer_survives_a_reload_starting_over_and_a_move_to_another_
 
     page = new_context(1280, 720, reduced_motion="reduce").new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election&step=6")
+    page.get_by_role("button", name="Skip anyway").click()
     reader = Reader(page, speed_keys="0==")
     freeze_the_leader()
     reader.choose("older")

@@ -51,6 +51,8 @@ def test_homework_asks_before_a_jump_costs_points_and_its_public_copy_says_that_
     expect(page.get_by_role("link", name="Read all steps")).to_have_count(0)
 
     page.goto(f"{server.url}/lab?lesson={RAFT}&scenario={ELECTION}&step=votes")
+    expect(page.get_by_role("dialog", name="Skip 1 question?")).to_contain_text("you lose the points for what you skip")
+    page.get_by_role("button", name="Skip anyway").click()
     expect_step(page, 2)
     expect(page.get_by_role("group", name="Homework")).to_contain_text("Work here doesn't count")
     page.get_by_role("button", name="Open the homework").click()

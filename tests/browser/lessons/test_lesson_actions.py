@@ -390,8 +390,7 @@ def test_a_play_only_action_stays_done_after_a_reload(page: Page, server: Server
 
 
 def test_a_paused_action_can_be_resumed_from_the_past(page: Page, server: Server) -> None:
-    lab = Lab(page).open(f"{server.url}{WRITE_IT}&step=compact")
-    lab.lesson.get_by_role("group", name="Step 4 of").wait_for()
+    lab = open_step(Lab(page), server.url + WRITE_IT, "compact", 4)
     # At the lowest speed, the action is still playing when the key is pressed.
     for key in "---":
         page.keyboard.press(key)

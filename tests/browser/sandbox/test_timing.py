@@ -131,6 +131,7 @@ def test_a_lesson_asks_for_a_prediction_before_it_shows_the_bands(page, server, 
     lab = Lab(page).open(
         f"{server.url}/lab?lesson=the-raft-algorithm&scenario=the-path-of-one-write&step=follower-disk"
     )
+    page.get_by_role("button", name="Skip anyway").click()
     strip, reader = Strip(page), QuickReader(page)
     lab.lesson.get_by_role("group", name="Step 4 of").wait_for()
     move = lab.lesson.get_by_role("button", name="Move the crash")

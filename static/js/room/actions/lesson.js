@@ -251,7 +251,12 @@ export function openStep(lab, step, isFromAddress = false) {
     lab.changed();
   };
   if (!mayAct(lab)) return;
-  const confirm = isGradedAlone(lab, isFromAddress) ? confirmJump : lab.uiState.inAssignment?.confirmJump;
+  if (isFromAddress) {
+    // The room has yet to say which questions the learner's other runs have settled.
+    lab.deferred.push({ type: "open_step", step });
+    return sync(lab);
+  }
+  const confirm = isGradedAlone(lab) ? confirmJump : lab.uiState.inAssignment?.confirmJump;
   if (confirm) confirm(lab, step, open);
   else open(step);
 }

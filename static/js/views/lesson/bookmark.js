@@ -1,7 +1,7 @@
 // The learner's place in a scenario. It follows the questions that open, and the presenter in a class.
 
 import { t } from "../../words/translate.js";
-import { areMet, firstIncomplete, goalsOf, hasRequired, questionOf, stepAsking } from "./scenario.js";
+import { areMet, firstUnfinished, goalsOf, hasRequired, questionOf, stepAsking } from "./scenario.js";
 import { isPerBranch } from "../question/registry.js";
 
 /**
@@ -83,7 +83,7 @@ export class Bookmark {
     }
     // `vm.reading` is out of date after a question has changed the step, and a class may set it back before the next update.
     const hasJumped = this.at !== before;
-    if (!this.#hasBegun && vm.goals.length > 0) this.#resume(scenario, vm);
+    if (!this.#hasBegun && vm.judged) this.#resume(scenario, vm);
     this.#followPresenter(scenario, hasJumped ? null : vm.reading ?? null);
     this.farthest = Math.max(this.farthest, this.at === this.#outdated ? 0 : this.at, (vm.latest?.step ?? 0) - 1);
     this.#recordCompletion(scenario.steps[this.at], vm);
@@ -165,7 +165,7 @@ export class Bookmark {
    * @param {ViewModel} vm
    */
   #resume(scenario, vm) {
-    const open = firstIncomplete(scenario, vm);
+    const open = firstUnfinished(scenario, vm);
     const isOver = open < 0 && !vm.recorded && hasRequired(vm.goals);
     const next = isOver ? scenario.steps.length - 1 : Math.max(open, vm.opening?.step ?? -1);
     const saved = history.state?.step;

@@ -80,6 +80,19 @@ export const hasRequired = (goals) => goals.some(({ required }) => required);
 export const firstIncomplete = ({ steps }, vm) => steps.findIndex((step) => !areMet(goalsOf(step, vm)));
 
 /**
+ * Return the index of the first step that has an unmet required goal, or whose question the run still waits for, or -1.
+ * @param {Scenario} scenario
+ * @param {ViewModel} vm
+ */
+export function firstUnfinished(scenario, vm) {
+  // The room begins a step once the one before it is over, and a step without goals ends with its verdict.
+  const [incomplete, current] = [firstIncomplete(scenario, vm), (vm.began?.length ?? 0) - 1];
+  const step = scenario.steps[current];
+  const isWaiting = !vm.recorded && step?.question && !hasRequired(goalsOf(step, vm));
+  return isWaiting && (incomplete < 0 || current < incomplete) ? current : incomplete;
+}
+
+/**
  * Return the index of the step that asks a question, or -1.
  * @param {Scenario} scenario
  * @param {{id: string}} question

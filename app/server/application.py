@@ -70,6 +70,7 @@ from app.teaching.lti.upgrade import Upgrade
 from app.teaching.routes.browser_session import session_router
 from app.teaching.routes.course_pages import course_pages_router
 from app.teaching.routes.courses import ROUTERS as COURSE_ROUTERS
+from app.teaching.routes.dates_socket import dates_socket_router
 from app.teaching.routes.homework import instructor, student
 from app.teaching.routes.homework.pages import homework_pages_router
 from app.teaching.routes.homework.problems import homework_problems_router
@@ -281,4 +282,5 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield tables_router(context)
     yield uploads_router(context)
     yield homework_problems_router(context)
+    yield dates_socket_router(context)
     yield reference_router(context)

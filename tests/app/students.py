@@ -125,7 +125,7 @@ class Wanderer:
         else:
             await tab.restart(max(0, tab.progress.step - 1))
 
-    def wander(self, moves):
+    def wander(self, moves, *, reloads=True):
         for _ in range(moves):
             # Most jumps are short, or the first would leave nothing to predict.
             near = self.tabs[-1].progress.step + self.dice.choice([-3, -2, -1, -1, 0, 1, 1, 2])
@@ -138,7 +138,8 @@ class Wanderer:
                     self.dice.choice([self.reload, self.hand_in, self.start_over, self.use_old_tab])()
                 case name:
                     self.do(getattr(self, name))
-        self.reload()
+        if reloads:
+            self.reload()
 
     def start_over(self):
         self.open_tab(anew=True)

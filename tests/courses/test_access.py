@@ -226,7 +226,11 @@ ROUTES = {
     f"DELETE {C}/staff/{{}}": (OWNERS,),
     f"DELETE {C}": (OWNERS,),
 }
-SOCKETS = {"/ws/classes/{}": MEMBERS}
+SOCKETS = {
+    "/ws/classes/{}": MEMBERS,
+    "/ws/homework/{}/dates": STUDENTS,
+    "/ws/courses/{}/me/assignments/{}/dates": STUDENTS,
+}
 
 
 def flatten(routes):
@@ -354,6 +358,12 @@ def test_every_route_admits_exactly_its_roles(term, monkeypatch):
         frame = who.watch().receive()
         assert frame["type"] == ("class" if role in SOCKETS["/ws/classes/{}"] else "error"), role
         assert bool(frame.get("rows")) == (role in STAFF), role
+        course, homework = school.ids["course"], school.ids["homework"]
+        for name, ids in (
+            ("/ws/homework/{}/dates", [homework["identity"]]),
+            ("/ws/courses/{}/me/assignments/{}/dates", [course["identity"], course["assignment"]]),
+        ):
+            assert ("due" in who._line(name.format(*ids)).receive()) == (role in SOCKETS[name]), (role, name)
 
     refused = [
         (role, name, status)

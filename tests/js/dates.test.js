@@ -66,7 +66,8 @@ Deno.test("the next deadline is counted down by the server's clock, with a warni
    */
   function describe(due, closes, open = true) {
     setClock(now * 1000);
-    const next = describeDeadline({ due: due && now + due, closes: closes && now + closes, open });
+    const lateness = due !== null && due < 0 ? { days_late: 1, kept: 0.9 } : { days_late: 0, kept: 1 };
+    const next = describeDeadline({ due: due && now + due, closes: closes && now + closes, open, ...lateness });
     return next && `${next.left} | ${next.date} | ${next.warning}`;
   }
   assert.match(`${describe(300_000, 300_000)}`, /^3 days left \| Closes .* \| $/);
@@ -74,7 +75,7 @@ Deno.test("the next deadline is counted down by the server's clock, with a warni
   assert.match(`${describe(290, 290)}`, /^4 min \d+ s left \| Closes .* closes within 5 minutes/);
   assert.match(`${describe(50, 9_000)}`, /\| Due .* due within 1 minute\./);
   assert.match(`${describe(-50, 9_030)}`, /^2 h 30 min left \| It was due .* Closes /);
-  assert.match(`${describe(-50, null)}`, /so answers are late/);
+  assert.match(`${describe(-50, null)}`, /is late and loses 10% of its points/);
   assert.match(`${describe(-1, -1)}`, /^0 min 0 s left .* Time is up/);
   assert.deepEqual([describe(null, null), describe(50, 50, false)], [null, null]);
 });

@@ -23,11 +23,18 @@ class AssignedScenario(Titled):
 
 
 class Taken(TypedDict):
-    """A student's progress in one scenario: the goals met and those skipped, out of all goals."""
+    """A student's progress in one scenario: the goals met and those skipped, out of all goals.
+
+    They have `answered` some of its graded `questions` in time. The answers that are still `undecided` earn no points
+    until the run shows their outcome.
+    """
 
     met: int
     skipped: int
     goals: int
+    answered: int
+    undecided: int
+    questions: int
 
 
 class Shares(TypedDict):
@@ -80,8 +87,9 @@ class Own(Task):
     """An assignment with one student's progress. `ahead` is true if the student has unsubmitted work.
 
     `points` is null until the work is handed in and graded. `shares` is null if the lesson no longer exists.
-    `rules` has the student's accepted rule in each round, by `scenario/question`, and `worth` the points of each
-    prediction. `shows_answers` is true once the student can no longer hand in.
+    `rules` has the student's accepted rule in each round, by `scenario/question`, and `worth` the points that each
+    prediction would earn now. `days_late` and `kept` are those of `Dates`. `shows_answers` is true once the student
+    can no longer hand in.
     """
 
     you: str
@@ -91,6 +99,8 @@ class Own(Task):
     taken: dict[str, Taken]
     rules: dict[str, str]
     worth: dict[str, float]
+    days_late: int
+    kept: float
     shows_answers: bool
     handed_in: int | None
     ahead: bool

@@ -126,7 +126,7 @@ def _problem_credit(scenario: Scenario, attempts: Sequence[SavedAttempt]) -> Pro
     exercise = Exercise.for_scenario(scenario.id, "challenge", challenge.type, challenge.level).alone(outcomes)
     outcomes = outcomes[: exercise.tries]
     return ProblemCredit(
-        percent=round(100 * sum(part for part, _ in exercise.credits(outcomes)), 2),
+        percent=round(100 * exercise.share(outcomes), 2),
         answered=len(outcomes),
         right=sum(each.correct for each in outcomes),
         needed=exercise.needed,

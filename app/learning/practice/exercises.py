@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
@@ -16,6 +16,11 @@ LONG_TYPES: Final = ("puzzle", "be-the-server", "change-members")
 """Types whose problems take minutes and cannot be guessed, so that one correct answer is enough."""
 SPARE_TRIES: Final = 1
 """One slip costs nothing. A second spare problem would mostly help students who guess."""
+
+
+def keep_all(at_s: int) -> float:
+    """Return the fraction of its points that an answer keeps without a late penalty."""
+    return 1
 
 
 @dataclass(frozen=True, slots=True)
@@ -80,6 +85,10 @@ class Exercise:
             if sum(each.correct for each in outcomes[max(0, end - self.window) : end]) >= self.needed:
                 return [(1.0, outcome.at_s)]
         return []
+
+    def share(self, outcomes: Sequence[AttemptOutcome], kept: Callable[[int], float] = keep_all) -> float:
+        """Return the fraction of the points that was earned. `kept` returns what is left of an answer at its time."""
+        return sum(part * kept(at) for part, at in self.credits(outcomes))
 
     def is_complete(self, outcomes: Sequence[AttemptOutcome]) -> bool:
         """Return whether all the points were earned."""

@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, replace
 
 from app.common.errors import RequestError
 from app.common.security import Signer
-from app.common.wire.problems import ExerciseProgress
+from app.common.wire.problems import ExerciseProgress, ProblemPoints
 from app.learning.practice.attempt_store import AttemptStore
 from app.learning.practice.attempts import Attempt
 from app.learning.practice.documents import Document, without_runs
-from app.learning.practice.exercises import AttemptOutcome, Exercise
+from app.learning.practice.exercises import AttemptOutcome, Exercise, keep_all
 from app.learning.practice.jobs import JudgedPart, PartResponse
 from app.learning.practice.saved_attempts import SavedAttempt, SavedExercise
 from app.learning.practice.seeds import secret_key
@@ -28,7 +28,7 @@ class ProblemSet:
 
     `points` is the value of each exercise. Unless the set `is_open`, the student can only review answered problems. A
     quiz shows no results while it is open. It poses only the first part of a problem, because a second part would show
-    that the first answer was correct.
+    that the first answer was correct. `kept` is the grader's late penalty for this student.
     """
 
     store: AttemptStore
@@ -37,6 +37,7 @@ class ProblemSet:
     points: float
     is_open: bool = True
     is_quiz: bool = False
+    kept: Callable[[int], float] = keep_all
 
     @property
     def holds_feedback(self) -> bool:
@@ -71,6 +72,15 @@ class ProblemSet:
         """Return what the student may know about each exercise."""
         return [self._progress(exercise) for exercise in self.exercises]
 
+    def score(self, exercises: Sequence[Exercise]) -> ProblemPoints:
+        """Return what the student may know about their points in some of the exercises."""
+        possible = round(self.points * len(exercises), 2)
+        if self.holds_feedback:
+            return {"points": possible, "earned": None, "penalty": 0}
+        on_time = round(sum(self.points * each.share(self.outcomes(each)) for each in exercises), 2)
+        earned = round(sum(self.points * each.share(self.outcomes(each), self.kept) for each in exercises), 2)
+        return {"points": possible, "earned": earned, "penalty": round(on_time - earned, 2)}
+
     def _progress(self, exercise: Exercise) -> ExerciseProgress:
         outcomes, hidden = self.outcomes(exercise), self.holds_feedback
         return {
@@ -83,8 +93,8 @@ class ProblemSet:
             "window": exercise.window,
             "results": [None if hidden else each.correct for each in outcomes if each.finished],
             "next": exercise.next_number(outcomes) if self.is_open else None,
-            "points": round(self.points, 2),
-            "earned": None if hidden else round(self.points * sum(part for part, _ in exercise.credits(outcomes)), 2),
+            "is_complete": not hidden and exercise.is_complete(outcomes),
+            **self.score([exercise]),
         }
 
 

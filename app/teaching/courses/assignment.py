@@ -6,6 +6,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, cast
 
 from app.common.wire.course.assignments import AssignmentSettings, AssignmentState, KindName
+from app.common.wire.problems import Dates
 from app.learning.judging.rubric import Rubric
 from app.teaching.courses.versions import digest_of
 
@@ -118,7 +119,18 @@ class Assignment:
         closes = self.closes_for(student)
         return "closed" if closes is not None and now >= closes else "open"
 
-    def lateness(self, student: str) -> Rubric:
+    def dates_for(self, student: str | None, now: float) -> Dates:
+        """Return a student's dates, and what they mean for work that is done now."""
+        lateness = self.lateness(student)
+        return {
+            "open": self.state_for(student, now) == "open",
+            "due": self.due_for(student),
+            "closes": self.closes_for(student),
+            "days_late": lateness.days_late(int(now)),
+            "kept": lateness.kept(int(now)),
+        }
+
+    def lateness(self, student: str | None) -> Rubric:
         """Return a rubric with the student's late penalty, for its methods `days_late` and `kept`."""
         return Rubric(due_s=self.due_for(student), late_per_day=self.penalty_per_day)
 

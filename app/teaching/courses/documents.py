@@ -9,8 +9,8 @@ from app.common.wire.course import overview as wire_overview
 from app.common.wire.course import people as wire_people
 from app.common.wire.course.assignments import Announcement, AssignmentDocument, AssignmentSummary
 from app.common.wire.course.changes import Change, History
-from app.common.wire.course.grades import Reason
 from app.teaching.courses.assignment import Assignment
+from app.teaching.courses.breakdown import break_down
 from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.effects import name_effects
 from app.teaching.courses.gradebook import FinalGrade
@@ -150,12 +150,9 @@ class Documents:
         grade = self._grade(assignment, student, for_staff)
         marks = self._gradebook.store.explained(assignment.id, student.id)
         if marks is None or (grade["withheld"] and not for_staff):
-            return {**grade, "reasons": [], "notes": []}
-        reasons: list[Reason] = [
-            {**each, "points": round(each["points"], 2), "possible": round(each["possible"], 2)}
-            for each in marks.reasons
-        ]
-        return {**grade, "reasons": reasons, "notes": list(marks.notes)}
+            return {**grade, "reasons": [], "penalty": 0, "notes": []}
+        reasons, penalty = break_down(marks)
+        return {**grade, "reasons": reasons, "penalty": penalty, "notes": list(marks.notes)}
 
     def history(self, student: str, assignment: str, offset: int, limit: int) -> History:
         """Return a page of the record of changes, optionally for one student or assignment."""

@@ -69,19 +69,18 @@ def score_exercises(
 
 
 def _score(exercise: Exercise, outcomes: Sequence[AttemptOutcome], worth: float, rubric: Rubric) -> ProblemResult:
-    earned = exercise.credits(outcomes)
     finished = [each for each in outcomes if each.finished]
     return ProblemResult(
         exercise.id,
         f"{exercise.title} (level {exercise.level})",
         exercise.scenario,
         worth,
-        earned=worth * sum(part for part, _ in earned),
-        points=worth * sum(part * rubric.kept(at) for part, at in earned),
+        earned=worth * exercise.share(outcomes),
+        points=worth * exercise.share(outcomes, rubric.kept),
         answered=len(finished),
         correct=sum(each.correct for each in finished),
         says=_describe(exercise, finished),
-        earned_s=max((at for _, at in earned), default=0),
+        earned_s=max((at for _, at in exercise.credits(outcomes)), default=0),
         attempts=tuple(
             (each.key.type, each.key.level, each.correct, each.misconception, each.at_s) for each in finished
         ),

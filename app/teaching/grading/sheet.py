@@ -75,6 +75,12 @@ class Sheet:
         return (self.trace_points + sum(problem.points for problem in self.problems)) * self.scale
 
     @property
+    def penalty(self) -> float:
+        """The scaled points that were deducted for late or unsigned work."""
+        traces = sum(combined.result.score - combined.points for combined in self.combined.values())
+        return (traces + sum(each.earned - each.points for each in self.problems)) * self.scale
+
+    @property
     def trace_points(self) -> float:
         """The points for goals and questions, after penalties and before scaling."""
         return sum(combined.points for combined in self.combined.values())

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+
 from app.common.errors import RequestError
 from app.common.wire import homework as wire
 from app.learning.judging.assignment import GradedLesson
@@ -50,19 +52,23 @@ def student_document(
     homework: HomeworkSession, student: HomeworkStudent, catalogue: Catalogue, points: wire.Points | None
 ) -> wire.Own:
     """Return an assignment with one student's progress."""
-    assignment = _assignment(homework)
+    state, now, assignment = homework.state, homework.now(), _assignment(homework)
+    is_open, worth = state.is_open_for(student, now), _prediction_points(assignment)
+    kept = assignment.with_extension(state.extension(student.id)).rubric.kept(now) if assignment else 1
     return {
-        **homework_document(homework.state, catalogue),
+        **homework_document(state, catalogue),
         "shares": _shares(assignment) if assignment else None,
         "exercises": problem_set(homework, assignment, student).progress() if assignment else [],
         "points": points if assignment and student.handed_in is not None else None,
-        "due": homework.state.due_for(student),
-        "open": homework.state.is_open_for(student, homework.now()),
+        "due": state.due_for(student),
+        "open": is_open,
         "you": student.identity,
-        "taken": _taken(student),
+        "taken": _taken(student, assignment, worth),
         "rules": accepted_rules(student, homework.rounds),
-        "worth": _prediction_points(assignment) if assignment else {},
-        "shows_answers": homework.state.is_over_for(student, homework.now()),
+        "worth": {key: round(points * kept, 2) if is_open else 0 for key, points in worth.items()},
+        "days_late": state.days_late(student, now),
+        "kept": kept,
+        "shows_answers": state.is_over_for(student, now),
         "handed_in": student.handed_in,
         "ahead": student.has_unsubmitted_work,
         "files": student.files,
@@ -74,6 +80,7 @@ def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at
     state, roster = homework.state, homework.state.roster
     people, entries = state.people, roster.matching.entries
     assignment = _assignment(homework)
+    worth = _prediction_points(assignment)
     return {
         **homework_document(state, catalogue),
         "shares": _shares(assignment) if assignment else None,
@@ -86,7 +93,7 @@ def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at
                 "deleted": len(state.deletions_of(student.id)),
                 "asks_deletion": state.asks_deletion(student.id),
                 "began_as": state.former_identities.get(student.id, []),
-                "taken": _taken(student),
+                "taken": _taken(student, assignment, worth),
                 "handed_in": student.handed_in,
                 "late": state.days_late(student, student.handed_in) if student.handed_in is not None else 0,
                 "ahead": student.has_unsubmitted_work,
@@ -107,17 +114,31 @@ def results_document(homework: HomeworkSession, catalogue: Catalogue, expires_at
     }
 
 
-def _taken(student: HomeworkStudent) -> dict[str, wire.Taken]:
-    return {
-        name: {"met": each.met, "skipped": len(each.skipped_goals), "goals": each.goals}
-        for name, each in student.attempts.items()
-    }
+def _taken(
+    student: HomeworkStudent, assignment: GradedLesson | None, worth: Mapping[str, float]
+) -> dict[str, wire.Taken]:
+    taken: dict[str, wire.Taken] = {}
+    for name, work in student.attempts.items():
+        scenario = assignment.scenario(name) if assignment else None
+        graded = {each.id for each in scenario.questions if worth.get(f"{name}/{each.id}")} if scenario else set()
+        answered = graded.intersection(work.locked_answers)
+        taken[name] = {
+            "met": work.met,
+            "skipped": len(work.skipped_goals),
+            "goals": len(scenario.goals) if scenario else work.goals,
+            "answered": len(answered),
+            "undecided": len(answered - work.shown_outcomes),
+            "questions": len(graded),
+        }
+    return taken
 
 
-def _prediction_points(assignment: GradedLesson) -> dict[str, float]:
+def _prediction_points(assignment: GradedLesson | None) -> dict[str, float]:
+    if assignment is None:
+        return {}
     points = assignment.rubric.question_points
     return {
-        f"{scenario.id}/{question.id}": round(points(scenario.id, question.id, question.points) * assignment.scale, 2)
+        f"{scenario.id}/{question.id}": points(scenario.id, question.id, question.points) * assignment.scale
         for scenario in assignment.scenarios
         for question in scenario.questions
         if not question.is_per_branch and assignment.rubric.answers != "best"

@@ -160,9 +160,9 @@ def problem_set(homework: HomeworkSession, assignment: GradedLesson, student: Ho
     """Return a student's graded problems. There are none while they have no weight."""
     exercises = homework.state.exercises if assignment.problem_points else ()
     points = assignment.problem_points * assignment.scale / max(1, len(exercises))
-    return ProblemSet(
-        homework.attempts, student.id, exercises, points, homework.state.is_open_for(student, homework.now())
-    )
+    is_open = homework.state.is_open_for(student, homework.now())
+    kept = assignment.with_extension(homework.state.extension(student.id)).rubric.kept
+    return ProblemSet(homework.attempts, student.id, exercises, points, is_open, kept=kept)
 
 
 def graded(job: _GradingJob, wanted: GradeRequest) -> Graded:

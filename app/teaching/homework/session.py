@@ -401,10 +401,19 @@ class HomeworkSession:
                     is_complete = False
         return is_complete
 
-    async def recordings(self, student: HomeworkStudent, at: int | None = None) -> list[SubmittedTrace]:
-        """Return signed traces of all of a student's work, dated `at` or now."""
-        recordings, _ = await self._record(student, at)
-        return recordings
+    async def recordings(self, student: HomeworkStudent) -> list[SubmittedTrace]:
+        """Return the signed traces that would be graded if the student handed in now.
+
+        Work keeps the date at which it was handed in, and what was done after the homework closed is left out.
+        """
+        state, now = self.state, self.now()
+        earlier = [each for each in self.submitted(student) if not each.is_file]
+        if earlier and not state.is_open_for(student, now):
+            return earlier
+        current, _ = await self._record(student, now)
+        days, names = state.days_late(student, now), {each.name for each in current}
+        on_time = [each for each in earlier if state.days_late(student, each.at) < days and each.name not in names]
+        return on_time + current
 
     async def _record(self, student: HomeworkStudent, at: int | None) -> tuple[list[SubmittedTrace], list[str]]:
         """Return the traces of a student's rooms, and the scenarios of the rooms that could not be recorded."""

@@ -192,6 +192,8 @@
 
 /**
  * A grade with its explanation. `notes` describe work that did not count in full.
+ *
+ * The points of the `reasons`, less the `penalty` for late or unsigned work, add up to the computed score.
  * @typedef {object} GradeDetails
  * @property {"none"|"started"|"missing"|"grading"|"graded"|"failed"|"excused"|"handed_in"} status
  * @property {number|null} points
@@ -216,6 +218,7 @@
  * @property {string} version
  * @property {boolean} in_progress
  * @property {Reason[]} reasons
+ * @property {number} penalty
  * @property {string[]} notes
  */
 

@@ -22,10 +22,16 @@
 
 /**
  * A student's progress in one scenario: the goals met and those skipped, out of all goals.
+ *
+ * They have `answered` some of its graded `questions` in time. The answers that are still `undecided` earn no points
+ * until the run shows their outcome.
  * @typedef {object} Taken
  * @property {number} met
  * @property {number} skipped
  * @property {number} goals
+ * @property {number} answered
+ * @property {number} undecided
+ * @property {number} questions
  */
 
 /**
@@ -77,8 +83,9 @@
  * An assignment with one student's progress. `ahead` is true if the student has unsubmitted work.
  *
  * `points` is null until the work is handed in and graded. `shares` is null if the lesson no longer exists.
- * `rules` has the student's accepted rule in each round, by `scenario/question`, and `worth` the points of each
- * prediction. `shows_answers` is true once the student can no longer hand in.
+ * `rules` has the student's accepted rule in each round, by `scenario/question`, and `worth` the points that each
+ * prediction would earn now. `days_late` and `kept` are those of `Dates`. `shows_answers` is true once the student
+ * can no longer hand in.
  * @typedef {object} Own
  * @property {string} homework
  * @property {string} code
@@ -102,6 +109,8 @@
  * @property {{[key: string]: Taken}} taken
  * @property {{[key: string]: string}} rules
  * @property {{[key: string]: number}} worth
+ * @property {number} days_late
+ * @property {number} kept
  * @property {boolean} shows_answers
  * @property {number|null} handed_in
  * @property {boolean} ahead

@@ -3,18 +3,24 @@
 import { classes, html, icon, mount, render } from "../page/html.js";
 import { secondsTo } from "../page/server_clock.js";
 import { DAY_S, shownDeadline } from "../words/dates.js";
+import { shownPoints } from "../words/numbers.js";
 import { t } from "../words/translate.js";
 
-/** @typedef {Pick<import("../generated/problems.js").ProblemSetProgress, "due"|"closes"|"open">} Dates */
+/** @import { Dates } from "../generated/problems.js" */
 
 const TICK_MS = 250;
 const HOUR_S = 3_600;
 /** The student is warned this many minutes before a deadline. */
 const WARNINGS = [1, 5];
-/** Staff can move the dates or grant an extension at any time, so they are fetched again this often. */
-const CHECK_MS = 60_000;
-/** The same, once the time is up but the server has not said so. */
-const RETRY_MS = 3_000;
+
+/**
+ * Say what work that is late now costs.
+ * @param {number} kept the fraction of its points that it keeps
+ */
+export const describeLateness = (kept) =>
+  kept < 1
+    ? t("What you do now is late and loses {percent}% of its points.", { percent: shownPoints(100 * (1 - kept)) })
+    : t("What you do now is late but gets full points.");
 
 /** @param {number} seconds */
 function describeTimeLeft(seconds) {
@@ -28,12 +34,12 @@ function describeTimeLeft(seconds) {
  * Return what to say about the next deadline of an open assignment, or null if it has none.
  * @param {Dates} dates
  */
-export function describeDeadline({ due, closes, open }) {
+export function describeDeadline({ due, closes, open, days_late, kept }) {
   if (!open) return null;
   const acceptsLateWork = due !== null && (closes === null || due < closes);
   const isDueNext = acceptsLateWork && secondsTo(due * 1000) > 0;
-  const late = acceptsLateWork && !isDueNext
-    ? t("It was due {date}, so answers are late.", { date: shownDeadline(due) })
+  const late = acceptsLateWork && days_late > 0
+    ? `${t("It was due {date}.", { date: shownDeadline(due) })} ${describeLateness(kept)}`
     : "";
   const time = isDueNext ? due : closes;
   if (time === null) return late ? { seconds: Infinity, date: late, left: "", warning: "" } : null;
@@ -54,13 +60,11 @@ export function describeDeadline({ due, closes, open }) {
 /**
  * Create a clock that keeps running between the page's redraws.
  * @param {() => Dates|undefined} dates return the current dates
- * @param {() => unknown} check fetch them again
  */
-export function createDeadline(dates, check) {
+export function createDeadline(dates) {
   const node = mount(html`<div class="deadline-place"></div>`);
   /** A copy for the last minutes, because a puzzle's lab covers the page. */
   const overLab = mount(html`<div class="deadline-place"></div>`);
-  let checked_ms = Date.now();
 
   function draw() {
     const known = dates();
@@ -74,11 +78,6 @@ export function createDeadline(dates, check) {
     render(view, node);
     render(next?.warning ? view : null, overLab);
     if (!overLab.isConnected) document.querySelector(".puzzle-dialog")?.append(overLab);
-    if (!known?.open || document.hidden || Date.now() - checked_ms < (next?.seconds === 0 ? RETRY_MS : CHECK_MS)) {
-      return;
-    }
-    checked_ms = Date.now();
-    check();
   }
 
   setInterval(draw, TICK_MS);

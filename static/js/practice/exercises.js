@@ -5,7 +5,7 @@ import { linkButton } from "../page/buttons.js";
 import { shownPoints } from "../words/numbers.js";
 import { t, tc } from "../words/translate.js";
 
-/** @import { ExerciseProgress } from "../generated/problems.js" */
+/** @import { ExerciseProgress, ProblemPoints } from "../generated/problems.js" */
 
 const RESULT_LABELS = {
   right: (/** @type {number} */ number) => t("Problem {number}: correct", { number }),
@@ -36,11 +36,14 @@ export function describeRule({ needed, tries, window }) {
     : t("Get {needed} right out of at most {tries} problems. One mistake doesn't cost anything.", { needed, tries });
 }
 
-/** @param {Pick<ExerciseProgress, "earned"|"points">} exercise */
-export const describePoints = ({ earned, points }) =>
-  earned === null
-    ? t("Possible points: {points}", { points: shownPoints(points) })
-    : t("Points: {earned} of {points}", { earned: shownPoints(earned), points: shownPoints(points) });
+/** @param {ProblemPoints} score */
+export function describePoints({ earned, points, penalty }) {
+  if (earned === null) return t("Possible points: {points}", { points: shownPoints(points) });
+  const values = { earned: shownPoints(earned), points: shownPoints(points), penalty: shownPoints(penalty) };
+  return penalty > 0
+    ? t("Points: {earned} of {points}, after a late penalty of {penalty}", values)
+    : t("Points: {earned} of {points}", values);
+}
 
 /**
  * Draw the results so far as links to their problems.

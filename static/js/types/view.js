@@ -268,7 +268,9 @@
  * @property {(step: string, opened: number) => void} [onHint] called with the number of a step's open hints
  * @property {(lab: import("../room/lab.js").Lab, step: string, open: (step: string) => void) => void} [confirmJump]
  *   ask before opening a step, because the user's own answers are graded
- * @property {(question: string) => number} [worth] the points of a prediction in a homework, out of `total`
+ * @property {(question: string) => number|undefined} [worth] the points that a prediction in a homework earns now, out
+ *   of `total`
+ * @property {boolean} [isClosed] the homework accepts no more work
  * @property {number} [total]
  * @property {string} [goOnSays] the label for `goOn` when it does not lead to another scenario
  * @property {ReadonlyMap<string, Answered>} splits the class's answers by question, once the presenter reveals them

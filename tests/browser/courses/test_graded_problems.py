@@ -168,11 +168,12 @@ def test_quiz_keeps_a_selection_warns_of_its_end_and_only_then_shows_results(pag
 
     def set_server_clock(seconds_left):
         served.context.courses.clock = lambda: quiz["due"] - seconds_left
-        page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
 
     page.get_by_role("link", name="Start: Problem 2").click()
     GradedPage(page, keys)
     set_server_clock(50)
+    # The page sets its own clock whenever it becomes visible.
+    page.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
     expect(page.get_by_role("alert").first).to_have_text(re.compile("It closes within 1 minute|Time is up"))
     set_server_clock(0)
     expect(page.get_by_text("You didn't submit an answer to “Problem 2")).to_be_visible()

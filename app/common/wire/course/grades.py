@@ -200,9 +200,13 @@ class Grade(Cell):
 
 
 class GradeDetails(Grade):
-    """A grade with its explanation. `notes` describe work that did not count in full."""
+    """A grade with its explanation. `notes` describe work that did not count in full.
+
+    The points of the `reasons`, less the `penalty` for late or unsigned work, add up to the computed score.
+    """
 
     reasons: list[Reason]
+    penalty: float
     notes: list[str]
 
 

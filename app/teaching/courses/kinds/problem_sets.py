@@ -57,7 +57,8 @@ class ProblemSetKind(Kind):
         """Return a student's problems."""
         exercises, is_open = self.exercises(assignment), assignment.state_for(student, now) == "open"
         points = self.possible(course, assignment) / len(exercises)
-        return ProblemSet(self.store(course, assignment), student, exercises, points, is_open, self.is_quiz)
+        kept = assignment.lateness(student).kept
+        return ProblemSet(self.store(course, assignment), student, exercises, points, is_open, self.is_quiz, kept)
 
     def version(self, course: Course, assignment: Assignment, student: str) -> str | None:
         """Return the number of finished problems, with the salt that tells a new start from deleted work."""

@@ -56,7 +56,6 @@ def sheet_marks(sheet: Sheet) -> SheetMarks:
                 "says": says,
             }
             for group, title, points, possible, says in _items(sheet)
-            if possible
         ],
         "notes": list(dict.fromkeys(notes)),
         "attempts": [attempt for problem in sheet.problems for attempt in problem.attempts],
@@ -72,11 +71,16 @@ def _items(sheet: Sheet) -> Iterator[tuple[str, str, float, float, str]]:
     for scenario, result in sheet.scenarios:
         if result is None or not result.verified:
             says = result_says(result) if result is not None else "Nothing was submitted."
-            yield scenario.title, scenario.title, 0, sheet.assignment.possible(scenario), says
+            if possible := sheet.assignment.possible(scenario):
+                yield scenario.title, scenario.title, 0, possible, says
             continue
-        yield from ((scenario.title, each.title, each.earned, each.worth, goal_says(each)) for each in result.goals)
-        for answer in result.answers:
-            yield scenario.title, answer.prompt, answer.earned, answer.worth, answer_says(answer)
+        for goal in (each for each in result.goals if each.worth):
+            yield scenario.title, goal.title, goal.earned, goal.worth, goal_says(goal)
+        # A student looks for each answer that they have given, even if the lesson gives no points for it.
+        ungraded = {each.id for each in scenario.questions if not each.points}
+        for answer in (each for each in result.answers if each.worth or (each.choice and each.id in ungraded)):
+            says = answer_says(answer) if answer.worth else f"This question has no points. {answer_says(answer)}"
+            yield scenario.title, answer.prompt, answer.earned, answer.worth, says
     titles = {scenario.id: scenario.title for scenario in sheet.assignment.scenarios}
     for problem in sheet.problems:
         yield titles.get(problem.scenario, "Problems"), problem.title, problem.earned, problem.worth, problem.says

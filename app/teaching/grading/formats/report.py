@@ -115,6 +115,7 @@ def _render(lessons: Sequence[LessonSection], title: str, naming: Naming, words:
         lessons=lessons,
         several=len(sheets) > 1 or len(sheets[0].scenarios) > 1 or bool(sheets[0].problems),
         score=score,
+        penalty=number(sum(each.penalty for each in sheets)),
         possible=sum(each.possible for each in sheets),
         created=max(each.created for each in sheets),
         days_late=max(each.days_late for each in sheets),

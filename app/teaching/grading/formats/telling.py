@@ -94,6 +94,8 @@ def answer_says(answer: AnswerResult) -> str:
         told.append(f"What happened: {answer.right_says}, at {seconds(answer.decided_us)}.")
     if answer.feedback:
         told.append(answer.feedback)
+    if answer.state == "undecided" and answer.worth:
+        told.append("The step wasn't finished, and an answer earns points only once the run shows what happens.")
     if answer.late:
         told.append("It was given after the outcome had been shown, so it earns nothing.")
     if answer.repeated:

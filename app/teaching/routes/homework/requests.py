@@ -6,6 +6,7 @@ from typing import Final
 
 from fastapi import Request
 from pydantic import Field
+from starlette.requests import HTTPConnection
 from starlette.responses import Response
 
 from app.common.errors import RequestError
@@ -101,7 +102,7 @@ class HomeworkAuth(Auth):
         self._registry = context.homework
         self._homework_kind = context.courses.homework
 
-    def known(self, request: Request, homework: HomeworkSession) -> HomeworkStudent | None:
+    def known(self, request: HTTPConnection, homework: HomeworkSession) -> HomeworkStudent | None:
         """Return the student whom the course or the homework's own cookie identifies, or None."""
         course, assignment = self.courses.assignment_of(homework.state)
         if (student := self.courses.student(request, course)) is not None:

@@ -230,7 +230,8 @@ def downloads_router(context: Context) -> APIRouter:
         texts, words = [each.text for each in await homework.recordings(student)], context.words(request)
         if not texts:
             raise RequestError("no_work", Errors.no_work_yet(), status=409)
-        assignment, lesson = assignment_of(homework), homework.catalogue.spoken(words.tag).working[0]
+        assignment = assignment_of(homework).with_extension(homework.state.extension(student.id))
+        lesson = homework.catalogue.spoken(words.tag).working[0]
         exercises = problem_set(homework, assignment, student).export(lesson.id)
         arguments = assignment, lesson, texts, student.identity, context.signer, words, "", (), exercises
         return JSONResponse(await context.workers.submit(save_work, *arguments), headers=NO_STORE)

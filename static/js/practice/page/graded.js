@@ -1,6 +1,7 @@
 // Entry point of the page of an assignment's graded problems. It lists the exercises, or shows the problem that the URL names.
 
 import { ApiError, ask as askServer } from "../../api/client.js";
+import { watchDates } from "../../api/dates.js";
 import { setTimeZone, shownDeadline } from "../../words/dates.js";
 import { at } from "../../page/base.js";
 import { html, icon, mount, render } from "../../page/html.js";
@@ -42,7 +43,12 @@ const page = location.pathname;
 let latest;
 /** @type {ReturnType<typeof mountProblem>|undefined} */
 let problem;
-const deadline = createDeadline(() => latest, checkDates);
+/**
+ * Draw the points again, without touching an answer that is under way.
+ * @type {(set: ProblemSetProgress) => void}
+ */
+let redraw = () => {};
+const deadline = createDeadline(() => latest);
 
 /**
  * @param {"GET"|"POST"} method
@@ -96,15 +102,13 @@ function closedNotice({ open, closes }, unanswered) {
  */
 function showList(set, unanswered) {
   const { title, open, quiz, exercises } = set;
-  const sum = (/** @type {(each: ExerciseProgress) => number} */ value) =>
-    exercises.reduce((total, each) => total + value(each), 0);
   const isHeld = quiz && open;
   const standing = isHeld
     ? t("{done} of {all:problem|problems} answered.", {
-      done: sum((each) => each.results.length),
+      done: exercises.flatMap((each) => each.results).length,
       all: exercises.length,
     })
-    : `${describePoints({ earned: sum((each) => each.earned ?? 0), points: sum((each) => each.points) })}.`;
+    : `${describePoints(set)}.`;
   const rule = exercises.some((each) => each.window > 0)
     ? t("Each answer is saved right away. Wrong answers don't cost points, so keep trying until you master each level.")
     : t("Each answer is saved right away, and your first answer to each problem counts.");
@@ -115,6 +119,7 @@ function showList(set, unanswered) {
     isHeld && t("You'll see the results when the quiz closes."),
   ];
   document.title = `${title} | Orbital Raft`;
+  redraw = (current) => showList(current, unanswered);
   const rows = exercises.map((each) => html`<li>${drawExercise(page, each, titleOf(set, each))}</li>`);
   show(html`
     <header class="solving-head">
@@ -186,9 +191,9 @@ async function showProblem(set, id, number) {
   }
 
   function footer() {
-    const { next, earned, points, tries } = exercise();
+    const { next, is_complete, tries } = exercise();
     const over = t("There are no more problems of this type. You keep the points you earned.");
-    const ending = earned === points
+    const ending = is_complete
       ? achievement(t("You've completed this type of problem."))
       : html`<p class="graded-over">${over}</p>`;
     return html`${next === null && set.open && tries > 1 && ending}${onward(set, exercise())}`;
@@ -208,6 +213,10 @@ async function showProblem(set, id, number) {
   }
 
   document.title = `${title} | ${set.title} | Orbital Raft`;
+  redraw = (current) => {
+    set = current;
+    draw();
+  };
   draw();
   problem = mountProblem(container, part, {
     results,
@@ -235,12 +244,12 @@ async function fetchProgress() {
   return set;
 }
 
-/** Fetch the dates again, and draw the page again if the assignment has closed or reopened. */
+/** Fetch the dates and points again, and load the page again if the assignment has closed or reopened. */
 async function checkDates() {
   const wasOpen = latest?.open;
-  // A failure must not take the problem off the page. The clock runs on, and asks again.
-  const set = await fetchProgress().catch(() => latest);
-  if (set?.open === wasOpen) return;
+  // A lost connection must not take the problem off the page.
+  const set = await fetchProgress().catch((error) => error.code === "unreachable" ? latest : undefined);
+  if (set && set.open === wasOpen) return redraw(set);
   await start();
   /** @type {HTMLElement|null} */ (root.querySelector(".deadline.closed"))?.focus();
 }
@@ -260,6 +269,7 @@ async function start() {
     await showProblem(set, exercise.id, number);
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
+    latest = undefined;
     show(html`
       <div class="solving-error">
         <h1 role="alert">${error.message}</h1>
@@ -274,3 +284,4 @@ async function start() {
 addEventListener("pageshow", ({ persisted }) => void (persisted && start()));
 document.addEventListener("visibilitychange", () => void (!document.hidden && checkDates()));
 await start();
+watchDates(String(root.dataset.api).replace(/\/problems$/, ""), () => latest, checkDates);

@@ -133,10 +133,29 @@ const reasonRow = ({ title, says, points, possible }, isFinal) =>
   `;
 
 /**
- * @param {Reason[]} reasons
- * @param {boolean} isFinal
+ * Return the rows that lead from the points of the parts to the score.
+ * @param {GradeDetails} details
  */
-function reasonsTable(reasons, isFinal) {
+function totalRows({ penalty, late, notes, corrected, computed, points, possible }) {
+  const row = (/** @type {string} */ title, /** @type {string} */ value) =>
+    html`
+      <tr>
+        <th scope="row">${title}</th>
+        <td class="num">${value}</td>
+      </tr>
+    `;
+  const signed = (/** @type {number} */ value) => `${value < 0 ? "−" : "+"}${shownPoints(Math.abs(value))}`;
+  const cause = late > 0 && notes.length === 0 ? t("Late penalty") : t("Penalty for late or unsigned work");
+  return html`
+    ${penalty > 0 && row(cause, signed(-penalty))}
+    ${corrected && points !== null && row(t("Correction by staff"), signed(points - (computed ?? 0)))}
+    ${points !== null && row(t("Total points"), `${shownPoints(points)} / ${shownPoints(possible)}`)}
+  `;
+}
+
+/** @param {GradeDetails} details */
+function reasonsTable(details) {
+  const { reasons, in_progress } = details;
   const groups = [...Map.groupBy(reasons, ({ group }) => group)].map(([group, lines]) =>
     html`
       <tbody>
@@ -145,23 +164,25 @@ function reasonsTable(reasons, isFinal) {
             <th scope="rowgroup" colspan="2">${group}</th>
           </tr>
         `}
-        ${lines.map((line) => reasonRow(line, isFinal))}
+        ${lines.map((line) => reasonRow(line, !in_progress))}
       </tbody>
     `
   );
-  return html`<table class="reasons" aria-label="${t("Points for each part")}">${groups}</table>`;
+  return html`<table class="reasons" aria-label="${t("Points for each part")}">${groups}<tfoot>${
+    totalRows(details)
+  }</tfoot></table>`;
 }
 
 /**
  * @param {GradeDetails} details
  * @param {unknown[]} more
  */
-const feedback = ({ reasons, notes, in_progress }, more) =>
+const feedback = (details, more) =>
   html`
-    ${notes.map((note) => html`<p class="strip err grade-warning">${note}</p>`)}
+    ${details.notes.map((note) => html`<p class="strip err grade-warning">${note}</p>`)}
     ${more}
-    ${more.length > 0 && reasons.length > 0 && html`<h4>${t("Points for each part")}</h4>`}
-    ${reasons.length > 0 && reasonsTable(reasons, !in_progress)}
+    ${more.length > 0 && details.reasons.length > 0 && html`<h4>${t("Points for each part")}</h4>`}
+    ${details.reasons.length > 0 && reasonsTable(details)}
   `;
 
 /**

@@ -12,7 +12,7 @@ import { emptyPage, muted, renderPage, strip } from "../shared/templates.js";
 import { linkToCourse } from "../shared/way_back.js";
 import { classes, html, mount, render, repeat } from "../../page/html.js";
 import { HOMEWORK_ERRORS } from "./errors.js";
-import { withSkipped } from "./progress.js";
+import { describeTaken } from "./progress.js";
 import { describeParts } from "../shared/shares.js";
 import { count, shownPoints } from "../../words/numbers.js";
 import { clauses, list } from "../../words/punctuation.js";
@@ -136,10 +136,7 @@ function rowOf(row, { scenarios, listed, in_course, course, shares }) {
     row.began_as.length > 0 && t("began as {names}", { names: list(row.began_as) }),
   ];
   const says = clauses(remarks.filter((remark) => typeof remark === "string"));
-  const goals = scenarios.map(({ id }) => row.taken[id])
-    .map((taken) =>
-      numberCell(taken && withSkipped(t("{met} of {all}", { met: count(taken.met), all: count(taken.goals) }), taken))
-    );
+  const goals = scenarios.map(({ id }) => numberCell(row.taken[id] && describeTaken(row.taken[id], true)));
   return html`
     <tr>
       <th scope="row" title="${row.identity}"><div class="who"><b>${row.name}</b></div></th>

@@ -4,6 +4,7 @@
 
 import { at } from "../../page/base.js";
 import { ApiError, ask as askServer, onRejection, readText, withErrorIn } from "../../api/client.js";
+import { watchDates } from "../../api/dates.js";
 import { button, linkButton } from "../../page/buttons.js";
 import { html, keyed } from "../../page/html.js";
 import { assignedReading } from "../../page/reading.js";
@@ -13,6 +14,7 @@ import { byId, input } from "../shared/form.js";
 import { confirmButton } from "../shared/confirm_button.js";
 import { emptyPage, hint, muted, renderPage } from "../shared/templates.js";
 import { enterThroughCourse, linkToCourse } from "../shared/way_back.js";
+import { describeLateness } from "../../practice/deadline.js";
 import { drawExercise } from "../../practice/exercises.js";
 import { forgetAssigned, noteAssigned } from "../../page/assigned.js";
 import { downloadHomework } from "./download.js";
@@ -21,7 +23,7 @@ import { count, shownPoints } from "../../words/numbers.js";
 import { clauses } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { setTimeZone, shownDate, shownDeadline } from "../../words/dates.js";
-import { withSkipped } from "./progress.js";
+import { describeTaken, describeUndecided } from "./progress.js";
 import { drawWeights } from "./weights.js";
 import { offerSignOut } from "../shared/sign_out.js";
 import { identityForm } from "../shared/identity_form.js";
@@ -42,6 +44,8 @@ const page = byId("homework");
  */
 /** @type {State|null} */
 let shown = null;
+/** The homework whose dates are watched. */
+let watched = "";
 
 /**
  * @param {"GET"|"POST"|"PUT"} method
@@ -61,13 +65,15 @@ function showError(title, says) {
 
 /**
  * Create the page header, and set the document's title and time zone.
- * @param {Task} task
+ * @param {Task & {days_late?: number, kept?: number}} task
  */
-function head({ title, lesson, due, open, late_per_day, time_zone }) {
+function head({ title, lesson, due, open, late_per_day, time_zone, days_late = 0, kept = 1 }) {
   setTimeZone(time_zone);
   const facts = [
     due === null ? t("No due date") : t("Due {date}", { date: shownDeadline(due) }),
-    late_per_day > 0 && due !== null
+    days_late > 0
+      ? describeLateness(kept)
+      : late_per_day > 0 && due !== null
       ? t("Late work loses {percent}% of its points per day.", { percent: count(late_per_day) })
       : "",
   ];
@@ -111,7 +117,7 @@ function scenarios({ homework, scenarios: all, taken, exercises, lesson, shows_a
     const known = taken[id];
     const href = at(`/lab?${new URLSearchParams({ homework, scenario: id })}`);
     const state = known
-      ? withSkipped(t("{met} of {all:goal|goals} met", { met: count(known.met), all: known.goals }), known)
+      ? describeTaken(known)
       : clauses([t("not started"), minutes > 0 && t("{n} min", { n: count(minutes) })]);
     const problems = exercises.filter(({ scenario }) => scenario === id).map((each) =>
       drawExercise(at(`/homework/${homework}/problems`), each)
@@ -158,6 +164,7 @@ function handingIn(state, update) {
     ? t("Whatever you've done by the due date is handed in automatically.")
     : t("Everything you've done is handed in together. You can hand in again.");
   const label = isHandingIn ? t("Handing in") : handed_in === null ? t("Hand in") : t("Hand in again");
+  const undecided = describeUndecided(state);
   async function handIn() {
     if (isHandingIn) return;
     update({ isHandingIn: true });
@@ -170,6 +177,7 @@ function handingIn(state, update) {
         <b>${status}</b>${" "}${files > 0 && t("{n:trace|traces} handed in as a file.", { n: files })}
       </p>
       ${handed_in !== null && html`<p class="hw-p" role="status">${score(state)}</p>`}
+      ${undecided && html`<p class="strip">${undecided}</p>`}
       ${hint(advice)}
       <div class="trouble" id="hand-in-error" role="alert"></div>
       ${button(label, handIn, { look: ahead ? "primary big" : "big", disabled: !begun || !open })}
@@ -276,6 +284,17 @@ function showOwn(own) {
       .then(({ points }) => update({ points, scoreNote: "" }), (error) => update({ scoreNote: error.message }));
   }
   noteAssigned(own);
+  if (watched !== own.homework) watchDates(`/homework/${watched = own.homework}`, () => shown, refresh);
+}
+
+/** Fetch the student's work again, without resetting what they have opened on the page. */
+async function refresh() {
+  const own = shown;
+  if (!own) return start();
+  await onRejection(async () => {
+    const current = await ask("GET", `/${own.homework}`);
+    if (shown === own) showOwn(Object.assign(own, current));
+  }, (error) => error.code !== "unreachable" && shown === own && showError(error.message, error.advice));
 }
 
 async function start() {
@@ -301,4 +320,5 @@ async function start() {
 addEventListener("hashchange", () => void start());
 // Refresh the progress when the student returns from the lab.
 addEventListener("pageshow", ({ persisted }) => void (persisted && start()));
+document.addEventListener("visibilitychange", () => void (!document.hidden && shown && refresh()));
 await start();

@@ -36,7 +36,7 @@ export function drawWeights(shares) {
     shares.round_count > 0 &&
     t("Wrong rules and hints don't cost points. Your instructor sees your first rule and how many tries and hints you used."),
     shares.problems > 0 && shares.question_count > shares.round_count &&
-    t("Your first answer to each question counts."),
+    t("In a question that has points, only your first answer counts."),
     shares.problems > 0 && t("Answers to problems count immediately; you don't need to hand them in."),
   ].filter(Boolean);
   return html`

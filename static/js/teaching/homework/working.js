@@ -5,15 +5,18 @@
 /** @import { View } from "../../types/view.js" */
 
 import { at } from "../../page/base.js";
-import { ApiError, ask as askServer, withErrorNotice } from "../../api/client.js";
+import { ApiError, ask as askServer, onRejection, withErrorNotice } from "../../api/client.js";
+import { watchDates } from "../../api/dates.js";
 import { confirmJump } from "../../room/jumps.js";
 import { createBar } from "../shared/status_bar.js";
 import { courseCrumbs } from "../shared/way_back.js";
+import { describeLateness } from "../../practice/deadline.js";
 import { problemUrl } from "../../practice/exercises.js";
 import { noteAssigned } from "../../page/assigned.js";
 import { NoRoom } from "../../room/session.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
 import { HOMEWORK_ERRORS } from "./errors.js";
+import { describeUndecided } from "./progress.js";
 import { t, tc } from "../../words/translate.js";
 import { setTimeZone, shownDate, shownDeadline } from "../../words/dates.js";
 
@@ -68,7 +71,7 @@ export class Working {
       rules: this.own.rules,
       confirmJump,
       savesWork: true,
-      worth: (question) => this.own.worth[`${this.scenario}/${question}`] ?? 0,
+      worth: (question) => this.own.worth[`${this.scenario}/${question}`],
       total: this.own.shares?.total,
       gradesChallenge: this.own.exercises.length > 0,
     };
@@ -76,6 +79,19 @@ export class Working {
       title: this.own.title,
       href: this.#overview(),
     }];
+    this.#tell();
+    watchDates(`/homework/${this.own.homework}`, () => this.own, (dates) => this.#refresh(dates));
+  }
+
+  /**
+   * Show new dates, and then the points that the questions offer under them.
+   * @param {import("../../generated/problems.js").Dates} dates
+   */
+  async #refresh(dates) {
+    Object.assign(this.own, dates);
+    this.#tell();
+    // The server refuses a homework that was postponed, which the dates already show as closed.
+    await onRejection(async () => this.own = await ask("GET", `/${this.own.homework}`), () => {});
     this.#tell();
   }
 
@@ -122,35 +138,46 @@ export class Working {
   }
 
   #tell() {
-    const { title, due, handed_in, open } = this.own;
+    const { title, due, handed_in, open, days_late, kept } = this.own;
     setTimeZone(this.own.time_zone);
-    const overview = { href: this.#overview(), says: t("All scenarios") };
+    noteAssigned(this.own);
     if (!open) {
-      const closed = { key: "uncounted", title: t("Work here doesn't count"), text: t("This homework is closed.") };
-      return void this.#bar?.update(closed, overview);
+      return this.#show({ key: "uncounted", title: t("Work here doesn't count"), text: t("This homework is closed.") });
     }
     const state = handed_in === null
       ? tc("working saved", "Your work is saved.")
       : t("Handed in {date}.", { date: shownDate(handed_in) });
-    const text = [state, due === null ? "" : `${t("Due {date}", { date: shownDeadline(due) })}.`].filter(Boolean).join(
-      " ",
-    );
+    const deadline = due !== null && `${t("Due {date}", { date: shownDeadline(due) })}.`;
     // The built-in plans have English titles in every language.
     const namesItsKind = /homework/i.test(title) || title.includes(t("Homework"));
-    this.#bar?.update({
-      key: "homework",
+    this.#show({
+      key: `homework ${due} ${days_late > 0 && kept}`,
       title: namesItsKind ? title : t("Homework: {title}", { title }),
-      text,
+      text: [state, deadline, days_late > 0 && describeLateness(kept)].filter(Boolean).join(" "),
       button: { says: t("Hand in"), does: () => void this.#handIn() },
-    }, overview);
+    });
+  }
+
+  /** @param {import("../shared/status_bar.js").Status} status */
+  #show(status) {
+    const lab = this.#lab;
+    const isNew = this.#bar?.update(status, { href: this.#overview(), says: t("All scenarios") });
+    if (!lab?.uiState.inAssignment) return;
+    lab.uiState.inAssignment.isClosed = !this.own.open;
+    // A phone's bar has no room for the text, and a student who is working doesn't look at it.
+    const isLate = this.own.open && this.own.days_late > 0;
+    if (isNew && (lab.uiState.life || isLate)) lab.notify({ says: status.text });
+    lab.changed();
   }
 
   async #handIn() {
     await withErrorNotice(this.#lab, async () => {
       this.own = await ask("POST", `/${this.own.homework}/hand-in`, {});
       this.#tell();
+      const undecided = describeUndecided(this.own);
       this.#lab?.notify({
-        says: t("Your work is handed in."),
+        says: `${t("Your work is handed in.")} ${undecided}`.trim(),
+        stays: undecided !== "",
         action: { says: t("See your score"), does: () => location.assign(this.#overview()) },
       });
     });
@@ -186,7 +213,6 @@ export async function workAt(id, fields) {
   try {
     const own = await ask("GET", `/${encodeURIComponent(id)}`);
     instead = { href: at(`/homework#${own.code}`), says: t("All scenarios") };
-    noteAssigned(own);
     const { seat } = await ask("POST", `/${encodeURIComponent(id)}/room`, { scenario });
     return new Working(own, scenario, seat);
   } catch (error) {

@@ -117,17 +117,22 @@ const drawEarlierAnswer = ({ question, mayAnswer, lock }, choice) =>
   `;
 
 /**
- * Return whether an answer is too late for points, or else what skipping the question costs in a homework.
+ * Return whether an answer is too late for points, or else what a homework's question is worth.
  * @param {Question} question
  * @param {ViewModel} vm
  * @returns {{isLate?: boolean, cost?: string}}
  */
-function stakesOf({ id, state, is_late }, { inAssignment, shownOutcomes, recorded }) {
+function stakesOf({ id, state, chosen, is_late }, { inAssignment, shownOutcomes, recorded }) {
   // Votes have their own rules, and the presenter's answers are not graded.
   if (recorded || (inAssignment && !inAssignment.confirmJump)) return {};
-  if (state !== "open") return { isLate: is_late };
-  if (shownOutcomes?.includes(id)) return { isLate: true };
+  if (state === "open" ? shownOutcomes?.includes(id) : is_late) return { isLate: true };
   const points = inAssignment?.worth?.(id);
+  if (state === "right" || state === "wrong") return {};
+  if (inAssignment?.isClosed) return { cost: t("This homework is closed, so answers don't earn points.") };
+  if (state === "locked") {
+    return points && chosen !== null ? { cost: t("An answer earns points only once you finish its step.") } : {};
+  }
+  if (points === 0) return { cost: t("This question doesn't earn points.") };
   return points
     ? { cost: t("Points for a right answer: {points}. You get none if you skip.", { points: shownPoints(points) }) }
     : {};
@@ -150,10 +155,11 @@ const describeLocked = (chosen, later) =>
  * @param {StepStatus} status
  * @param {() => void} retry
  */
-function drawFeedback({ question, kind, vm, mayAnswer, send }, { step, goals, ending, showsConclusion }, retry) {
+function drawFeedback({ question, kind, vm, mayAnswer, send }, status, retry) {
   const { position, state } = question;
+  const { step, goals, ending, showsConclusion, isLeftToPlay } = status;
   // Once the goals are met without a verdict, a later step decides the answer.
-  const isStepDone = areMet(goals) && (!step.figure || ending !== null);
+  const isStepDone = areMet(goals) && (step.figure ? ending !== null : !isLeftToPlay);
   // The notice below the question says why there is no verdict.
   if (question.disturbed) return null;
   if (state === "locked" && !question.polled && voteOn(question, vm)) {

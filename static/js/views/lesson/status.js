@@ -54,6 +54,8 @@ export function statusOf({ vm, lesson, scenario }, bookmark, acts, conclusions, 
     ...{ vm, lesson, scenario, step, at, farthest, goals, question, lateResult, interventions, isSkipped },
     /** The end of a step that has a figure, once the run has got there. */
     ending,
+    /** Whether the step has buttons that the learner still needs to press. */
+    isLeftToPlay,
     isLast: at === scenario.steps.length - 1,
     hasTurns: Boolean(step.moves?.length || question?.repair),
     /** The moves that the learner can make now, if the step is played in turns. */

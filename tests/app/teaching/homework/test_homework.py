@@ -41,7 +41,8 @@ def test_homework_is_started_submitted_and_graded(serve: Serve) -> None:
     assert (told["you"], told["ahead"], told["handed_in"] > 0) == ("ada@example.edu", False, True)
     results = teacher.ask("GET", f"/api/homework/{homework['homework']}/results")
     rows = {row["name"]: row for row in results["students"]}
-    assert rows["Ada Lovelace"]["taken"] == {SCENARIO: {"met": 1, "skipped": 0, "goals": 11}}
+    taken = {"met": 1, "skipped": 0, "goals": 11, "answered": 1, "undecided": 0, "questions": 4}
+    assert rows["Ada Lovelace"]["taken"] == {SCENARIO: taken}
     assert (rows["Ben Stone"]["handed_in"], results["missing"]) == (None, ["Wei Wang"])
     assert scores(teacher, homework) == {"Ada Lovelace": 2, "Ben Stone": 0}
     moodle = b64decode(grades(teacher, homework, "moodle-csv", keep_higher=False)["content"]).decode("utf-8-sig")

@@ -165,9 +165,10 @@ def test_skipped_goals_are_counted_as_skipped_until_they_are_played(served):
     homework = homework_of(teacher)
     student = Student(served, homework, "Ada")
     student.do(student.jump, 5)
-    assert student.hand_in()["taken"] == {SCENARIO: {"met": 0, "skipped": 8, "goals": 11}}
+    taken = {"met": 0, "skipped": 8, "goals": 11, "answered": 0, "undecided": 0, "questions": 4}
+    assert student.hand_in()["taken"] == {SCENARIO: taken}
     (row,) = teacher.ask("GET", f"{student.path}/results")["students"]
-    assert row["taken"] == {SCENARIO: {"met": 0, "skipped": 8, "goals": 11}}
+    assert row["taken"] == {SCENARIO: taken}
     report = student.person.client.get(f"{student.path}/report").text
     assert report.count("The step was skipped.") == 8
     assert "…" not in report.partition('class="preds"')[2].partition("</section>")[0]
@@ -176,7 +177,7 @@ def test_skipped_goals_are_counted_as_skipped_until_they_are_played(served):
     student.do(student.play)
     met = len(student.goals)
     assert met > 0
-    assert student.hand_in()["taken"] == {SCENARIO: {"met": met, "skipped": 8 - met, "goals": 11}}
+    assert student.hand_in()["taken"] == {SCENARIO: taken | {"met": met, "skipped": 8 - met}}
 
 
 def test_a_scenarios_page_keeps_the_student_in_open_homework_and_is_offered_only_after_it(served):

@@ -127,7 +127,6 @@ def test_the_check_finds_a_missing_cut_off_or_covered_target_and_a_line_across_t
     lab = Lab(page).open(
         f"{server.url}/lab?lesson=the-raft-algorithm&scenario=the-election-restriction&step=restriction"
     )
-    page.get_by_role("button", name="Skip anyway").click()
     lab.lesson.get_by_role("group", name="Step 2 of").wait_for()
     lab.lesson.get_by_role("button", name="Back", exact=True).click()
     assert figure_faults(page, 1) == []

@@ -175,3 +175,9 @@ def test_a_language_adds_its_wordings_to_the_english_ones(tmp_path):
     (tmp_path / "wordings.de.yaml").write_text("scenarios:\n  a: [Patt]\n")
     assert load_wordings(tmp_path, "de")["scenarios"] == {"a": ["tie", "Patt"], "b": []}
     assert load_wordings(tmp_path, "fr")["scenarios"] == {"a": ["tie"], "b": []}
+
+
+@pytest.mark.slow
+def test_a_wrong_vowel_is_corrected():
+    results = search(["quorom", "quorum"])
+    assert results["quorom"] == results["quorum"] != []

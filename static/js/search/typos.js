@@ -4,6 +4,8 @@ const MIN_LENGTH = 5;
 /** Shorter words that differ by one letter are often both real, such as "leave" and "lease". */
 const MIN_LENGTH_FOR_ANY_LETTER = 8;
 const MIN_LENGTH_FOR_MISSING_LETTER = 6;
+const MIN_LENGTH_FOR_VOWEL = 6;
+const VOWELS = [..."aeiou"];
 const LETTERS = [..."abcdefghijklmnopqrstuvwxyz"];
 
 /**
@@ -17,6 +19,9 @@ function* candidates(word) {
     if (before.endsWith(letter)) yield before + after;
     yield before + letter + letter + after;
     if (word.length >= MIN_LENGTH_FOR_MISSING_LETTER) yield* LETTERS.map((other) => before + other + letter + after);
+    if (word.length >= MIN_LENGTH_FOR_VOWEL && VOWELS.includes(letter)) {
+      yield* VOWELS.map((other) => before + other + after);
+    }
     if (word.length >= MIN_LENGTH_FOR_ANY_LETTER) yield* ["", ...LETTERS].map((other) => before + other + after);
   }
 }

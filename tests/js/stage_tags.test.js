@@ -5,6 +5,7 @@ import { setCommitted } from "../../static/js/raft/committed.js";
 import { election } from "../../static/js/raft/quorum.js";
 import { slotsOf } from "../../static/js/views/stage/meter.js";
 import { tallyAt } from "../../static/js/views/stage/meter_model.js";
+import { refusedBy } from "../../static/js/views/stage/refusals.js";
 import { sizesFor } from "../../static/js/views/stage/sizes.js";
 import { lookAt, stripColumns } from "../../static/js/views/stage/strips.js";
 import { tagOf } from "../../static/js/views/stage/tags.js";
@@ -158,4 +159,14 @@ Deno.test("no text is smaller than 11 px, or 18 px on the projector", () => {
     const sizes = sizesFor(9, { lines: 3, hasStrip: true }, audience);
     assert.equal(Math.min(...sizes.flatMap(({ fonts }) => Object.values(fonts))), least);
   }
+});
+
+Deno.test("a refusal is no longer shown once its candidate asks for votes in a later term", () => {
+  const refusal = { kind: "VoteRefused", server: "S2", candidate: "S1", term: 4 };
+  const steps =
+    /** @type {ViewModel["steps"]} */ (/** @type {unknown} */ ([{ position: 1, events: [refusal], delta: {} }]));
+  const refusedIn = (/** @type {number} */ term) =>
+    refusedBy({ ...vm, steps, branch: "refusals", position: 1, state: led([], { role: "candidate", term }) }, "S2", 4)
+      .ids;
+  assert.deepEqual([4, 5].map(refusedIn), [["S1"], []]);
 });

@@ -66,6 +66,11 @@ class WhoVotesTexts(Texts):
     repeated = Text("it has already voted for this candidate in this term")
     new_term = Text("the new term clears its vote, and the candidate's log is at least as up to date")
     free = Text("it hasn't voted, and the candidate's log is at least as up to date")
+    later_term_wins = Text(
+        "The last terms are compared first: lastLogTerm {theirs} is later than {server}'s last term, {own}, "
+        "so it doesn't matter which log is longer."
+    )
+    same_last_term = Text("Both logs end in term {term}, and the candidate's log is at least as long.")
     watch = Text("Watch the servers vote")
     caption = Text("The request from {candidate} reaches one server after another. Watch their terms and votes.")
 
@@ -259,7 +264,22 @@ class WhoVotes(Problem):
             return Verdict(True, (result, *refusals), (shown,), marks=marks)
         misconception = self.diagnose(response, self._misconceptions)
         harm = (misconception.harm,) if misconception is not None and misconception.harm is not None else ()
-        return Verdict(False, (self._explain(wrong[0]),), (shown, *harm), misconception, marks)
+        says = (self._explain(wrong[0]), *self._compare_logs(wrong[0]))
+        return Verdict(False, says, (shown, *harm), misconception, marks)
+
+    def _compare_logs(self, server: ServerId) -> tuple[str, ...]:
+        """Explain why the candidate's log is up to date enough for a server that votes for it now."""
+        voter, asking = self._states[server], self._states[self._candidate]
+        if (
+            server not in self._voters
+            or not voter.log
+            or (voter.term, voter.voted_for) == (asking.term, self._candidate)
+        ):
+            return ()
+        own, theirs = log_end(voter.log)[0], log_end(asking.log)[0]
+        if own == theirs:
+            return (WhoVotesTexts.same_last_term(own),)
+        return (WhoVotesTexts.later_term_wins(theirs=theirs, server=server_name(server), own=own),)
 
     def _mark(self, server: ServerId) -> Mark:
         text = WhoVotesTexts.grants_mark if server in self._voters else WhoVotesTexts.refuses_mark

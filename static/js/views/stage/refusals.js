@@ -42,7 +42,12 @@ export function refusedBy(vm, id, term) {
   const all = fold.sync(vm.branch, vm.steps).get(`${id} ${term}`) ?? [];
   // Every voter refuses a removed server in every term. In the sandbox, that server's own label says enough.
   const isNews = (/** @type {string} */ candidate) => vm.lesson || !vm.state || !isRemoved(vm.state, candidate);
-  const past = all.filter(({ position, candidate }) => position <= vm.position && isNews(candidate));
+  // Beside a candidate's new request, the answer to its old one would read as the answer to this one.
+  const asksAgain = (/** @type {string} */ candidate) =>
+    vm.state?.servers[candidate]?.role === "candidate" && vm.state.servers[candidate].term > term;
+  const past = all.filter(({ position, candidate }) =>
+    position <= vm.position && isNews(candidate) && !asksAgain(candidate)
+  );
   const [reason, ...others] = new Set(past.map((refusal) => refusal.reason));
   return {
     ids: [...new Set(past.map(({ candidate }) => candidate))].sort(),

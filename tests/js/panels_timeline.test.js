@@ -203,6 +203,14 @@ Deno.test("a zoomed view that contains the live edge follows it", () => {
   assert.ok(axis.from_us < 13_990_000 && 13_990_000 <= axis.to_us);
 });
 
+Deno.test("a zoomed view doesn't follow the end of a longer branch", () => {
+  const axis = new Axis();
+  axis.grow(14_000_000, true, false, 0, 11_000_000);
+  axis.show(6_000_000, 11_500_000);
+  axis.grow(14_000_000, true, false, 0, 11_000_000);
+  assert.deepEqual([axis.from_us, axis.to_us], [6_000_000, 11_500_000]);
+});
+
 Deno.test("ruler ticks are round numbers with only the necessary decimals", () => {
   assert.equal(rulerStep(45_000_000, 10), 5_000_000);
   assert.deepEqual([rulerText(10_000_000, 5_000_000), rulerText(1_500_000, 500_000), rulerText(12_345, 5)], [

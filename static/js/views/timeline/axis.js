@@ -64,8 +64,9 @@ export class Axis {
    * @param {boolean} live
    * @param {boolean} animate whether to animate the expansion
    * @param {number} [now_ms]
+   * @param {number} [live_us] the edge of the branch on show, if another branch is longer
    */
-  grow(edge_us, live, animate, now_ms = 0) {
+  grow(edge_us, live, animate, now_ms = 0, live_us = edge_us) {
     const target_us = axisReach(edge_us, this.#target_us);
     if (target_us !== this.#target_us) this.#from = { reach_us: this.#reach_us, ms: now_ms };
     this.#target_us = target_us;
@@ -75,8 +76,8 @@ export class Axis {
       this.#reach_us = there ? target_us : target_us - (target_us - this.#from.reach_us) * (1 - part) ** 3;
       if (this.#whole) this.#view(0, this.#reach_us);
     }
-    if (this.#whole || !live || edge_us <= this.to_us || edge_us - this.to_us > this.span_us) return;
-    this.#view(edge_us - this.span_us * .6, edge_us + this.span_us * .4);
+    if (this.#whole || !live || live_us <= this.to_us || live_us - this.to_us > this.span_us) return;
+    this.#view(live_us - this.span_us * .6, live_us + this.span_us * .4);
   }
 
   /**

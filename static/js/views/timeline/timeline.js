@@ -114,7 +114,7 @@ class Timeline {
     else if (vm.recorded && isStepFigure(vm)) this.#axis.fit(vm.time_us);
     // Freeze the axis while the user is pointing at it, so that click targets do not move.
     else if (now - this.#pointerMoved_ms >= HOVER_FREEZE_MS) {
-      this.#axis.grow(this.#furthest(vm), vm.live, vm.playing && !vm.calm, now);
+      this.#axis.grow(this.#furthest(vm), vm.live, vm.playing && !vm.calm, now, vm.edge.time_us);
     }
     this.#zoomToFigure(vm, this.#lanes);
     this.#draw();

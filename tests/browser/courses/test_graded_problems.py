@@ -73,6 +73,9 @@ def test_student_solves_problems_on_a_phone_and_sees_the_score(page, new_context
     phone.reload()
     expect(problem.root).to_have_text(question, use_inner_text=True)
     assert violations(phone) == []
+    phone.set_viewport_size({"width": 360, "height": 480})
+    expect(phone.get_by_role("button", name="Submit my answer")).to_be_in_viewport(ratio=1)
+    phone.set_viewport_size({"width": 390, "height": 844})
     for box in problem.boxes():
         box.tap()
     phone.get_by_role("button", name="Submit my answer").tap()

@@ -52,6 +52,9 @@ def test_class_answers_a_problem_and_watches_the_consequence(new_context: NewCon
     responses += [{"answer": [name]} for name in problem.fields[0].options]
     wrong = next(each for each in responses if not problem.is_correct(each))
     verdict = problem.judge(wrong)
+    ada.page.set_viewport_size({"width": 360, "height": 480})
+    expect(ada.page.get_by_role("button", name="Send my answer")).to_be_in_viewport(ratio=1)
+    ada.page.set_viewport_size({"width": 390, "height": 844})
     send(ada.page, wrong["answer"])
     expect(overlay).to_contain_text("1 of 2")
     ada.page.reload()

@@ -767,6 +767,7 @@ class Question(ServerFrame):
     candidates: list[str]
     unit: str
     unit_singular: str = OPTIONAL
+    numbers: Literal["counts", "amounts", "any"] = OPTIONAL
     tolerance: str
     state: Literal["open", "locked", "right", "wrong"]
     chosen: str | None

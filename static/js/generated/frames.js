@@ -738,6 +738,7 @@
  * @property {string[]} candidates
  * @property {string} unit
  * @property {string} [unit_singular]
+ * @property {"counts"|"amounts"|"any"} [numbers]
  * @property {string} tolerance
  * @property {"open"|"locked"|"right"|"wrong"} state
  * @property {string|null} chosen

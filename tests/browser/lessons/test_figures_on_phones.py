@@ -2,6 +2,9 @@
 
 from playwright.sync_api import expect
 
+from app.cli.sheets.reader import Reader
+from tests.browser.lab import Lab
+
 DRAW = """async ([run, step]) => {
   const frame = Object.assign(document.createElement("iframe"), { className: "picture-frame", src: "/picture" });
   frame.dataset.run = run;
@@ -33,3 +36,25 @@ def test_the_servers_take_the_room_that_a_label_needed_before_its_font_arrived(n
         page.wait_for_timeout(50)
     held[0].continue_()
     page.wait_for_function(IS_CENTRED)
+
+
+def test_a_question_about_votes_shows_the_end_of_every_log_and_takes_only_a_count(new_context, server):
+    page = new_context(320, 640).new_page()
+    lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=the-election-restriction")
+    reader = Reader(page, speed_keys="")
+    # The first step's action, Next, and the second step's action.
+    for _ in range(3):
+        reader.press(reader.next_input())
+    field = page.get_by_role("textbox", name="Your answer")
+    expect(field).to_be_visible()
+    for server_name, index in (("S4", 2), ("S5", 5)):
+        expect(
+            page.locator(f"[data-server={server_name}] .cell[data-index='{index}']:not(.clipped)")
+        ).to_be_in_viewport()
+    field.fill("2")
+    expect(lab.main_button("Lock in answer")).to_be_enabled()
+    for typed in ("-1", "2.5"):
+        field.fill(typed)
+        lab.next_frame()
+        expect(page.get_by_text("Enter a whole number, 0 or more.")).to_be_visible()
+        expect(lab.main_button("Lock in answer")).to_be_disabled()

@@ -83,6 +83,14 @@ class Number(FixedFeedback):
         """The unit after the number 1. Lessons give only the plural."""
         return _PLURAL.sub(lambda ending: "y" if ending[0] == "ies" else "", self.unit, count=1)
 
+    @property
+    def numbers(self) -> Literal["counts", "amounts", "any"]:
+        """The numbers that a learner may enter. `accepts` takes any, because stored answers must stay valid."""
+        if self.value.less is not None or self.answer.startswith("-"):
+            return "any"
+        is_measured = self.value.elapsed is not None or self.value.of.startswith("metrics.")
+        return "amounts" if is_measured else "counts"
+
     def accepts(self, choice: str, candidates: Sequence[str]) -> bool:
         return NUMBER.fullmatch(choice) is not None
 
@@ -109,7 +117,7 @@ class Number(FixedFeedback):
 
     def frame_fields(self, choice: str | None) -> dict[str, Any]:
         tolerance = f"{self.tolerance}{'%' if self.is_percent else ''}" if self.tolerance else ""
-        return {"unit": self.unit, "tolerance": tolerance, "unit_singular": self.singular}
+        return {"unit": self.unit, "tolerance": tolerance, "unit_singular": self.singular, "numbers": self.numbers}
 
     def check_asked(self, showing: Sequence[str]) -> str:
         return f"its when is already true when it is asked, so {showing[0]} is visible"

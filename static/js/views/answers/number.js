@@ -18,19 +18,24 @@ export function parseNumber(typed) {
  * @property {string} label
  * @property {string|number|null|undefined} initial read only once, so that drawing does not interrupt typing
  * @property {number} [highest] accept only the whole numbers from 0 to this
+ * @property {RegExp} [pattern] accept only the numbers that match this
  * @property {boolean} disabled
  * @property {(number: string|null) => void} change receives null while the text is invalid
  */
 
 /** @param {NumberField} field */
-export function numberInput({ label, initial, highest, disabled, change }) {
+export function numberInput({ label, initial, highest, pattern, disabled, change }) {
   const isWhole = highest !== undefined;
   const kind = isWhole
     ? { class: "num", type: "number", inputmode: "numeric", min: 0, max: highest, required: true }
     : { class: "input mono", type: "text", inputmode: "decimal", autocomplete: "off", maxlength: 18 };
   const width = isWhole ? `width: ${Math.max(4.5, String(highest).length * .7 + 1.8)}em` : "";
-  const read = (/** @type {{target: HTMLInputElement}} */ { target: { validity, value } }) =>
-    change(!validity.valid ? null : isWhole ? value : parseNumber(value));
+  const read = (/** @type {{target: HTMLInputElement}} */ { target }) => {
+    const typed = !target.validity.valid ? null : isWhole ? target.value : parseNumber(target.value);
+    const number = typed !== null && pattern?.test(typed) !== false ? typed : null;
+    target.ariaInvalid = number === null && target.value !== "" ? "true" : null;
+    change(number);
+  };
   return html`
     <input ${attributes(kind)} .style="${width}" value="${guard([], () => initial)}" aria-label="${label}"
       ?disabled="${disabled}" @input="${read}" />

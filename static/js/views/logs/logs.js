@@ -22,7 +22,7 @@ import { carried, hoveredServer, incoming, moveBy, preview, progressShown } from
 import { pickableIn } from "../../raft/picking.js";
 import { notesOf, placeNotes } from "./notes.js";
 import { columnOf, createRow } from "./row.js";
-import { drawPointed, evidenceRange, notedRange, rangeWithCommands, violatedRange } from "./pointed.js";
+import { drawPointed, evidenceRange, notedRange, rangeOfEnds, rangeWithCommands, violatedRange } from "./pointed.js";
 import { textWidth } from "../stage/measure.js";
 import {
   cellSize,
@@ -230,7 +230,7 @@ class LogMatrix {
    */
   #scrollToTarget(vm) {
     const { targets = [], state } = vm;
-    if (notedRange(vm)) return;
+    if (notedRange(vm) || rangeOfEnds(vm)) return;
     const [[first, last] = []] = Object.keys(state?.servers ?? {}).flatMap((id) =>
       pointedEntries(targets, id, this.#columns.leader)
     );
@@ -421,7 +421,7 @@ class LogMatrix {
     const whole = cellSize(wanted);
     const commands = whole.look === "term" ? rangeWithCommands(vm) : null;
     const usual = commands ? sizeForCommands(whole, wanted, commands, measureRange) : whole;
-    const evidence = evidenceRange(vm, (range) => fitsWhole(wanted, range, measureRange));
+    const evidence = evidenceRange(vm, (range) => fitsWhole(wanted, range, measureRange)) ?? rangeOfEnds(vm);
     const { width, look, isTight } = sizeForNotes(usual, wanted, evidence, this.#columns.base, measureRange);
     setAttribute(this.root, "data-cell", look);
     this.#speller.update(state, { ...space, width, look, isTight }, measure);

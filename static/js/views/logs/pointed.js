@@ -4,7 +4,8 @@
 import { el, setProperty } from "../../page/elements.js";
 import { targetsOf } from "../figure/contents.js";
 import { pointedEntries } from "../pointing.js";
-import { heldEntry, shortText } from "./model.js";
+import { isAsking } from "../../state/view_model.js";
+import { heldEntry, lastIndex, shortText } from "./model.js";
 import { lastRemoved } from "./removed.js";
 
 /**
@@ -18,6 +19,21 @@ export function notedRange(vm) {
   const indices = Object.keys(state?.servers ?? {}).flatMap((id) => pointedEntries(targets, id, null)).flat();
   if (targets.some((target) => target.endsWith("removed")) && lastRemoved(vm) > 0) indices.push(lastRemoved(vm));
   return indices.length > 0 ? [Math.min(...indices), Math.max(...indices)] : null;
+}
+
+/** More log ends than this don't fit on a phone, even as terms. */
+const MAX_END_COLUMNS = 10;
+
+/**
+ * Return the range with the last entry of every log during a question about votes, which those entries decide.
+ * @param {import("../../types/view.js").ViewModel} vm
+ * @returns {[number, number]|null}
+ */
+export function rangeOfEnds(vm) {
+  if (!vm.state || !isAsking(vm) || !vm.subjects?.includes("votes")) return null;
+  const ends = Object.values(vm.state.servers).map(lastIndex).filter(Boolean);
+  const [first, last] = [Math.min(...ends), Math.max(...ends)];
+  return ends.length > 0 && last - first < MAX_END_COLUMNS ? [first, last] : null;
 }
 
 /**

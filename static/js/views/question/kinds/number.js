@@ -56,17 +56,26 @@ const describeTolerance = (off, question) =>
     ? t("Answers within {off} {unit} also count as correct.", { off, unit: unitFor(off, question) })
     : t("Answers within {off} also count as correct.", { off });
 
+/** The numbers that can answer a question, and the hint for them. */
+const RANGES = {
+  counts: { pattern: /^\d+$/, hint: t("Enter a whole number, 0 or more.") },
+  amounts: { pattern: /^\d/, hint: t("Enter a number, 0 or more.") },
+  any: { pattern: /^/, hint: t("Enter a number.") },
+};
+
 /** @param {QuestionContext} asking */
 function drawNumber(asking) {
+  const { pattern, hint } = RANGES[asking.question.numbers ?? "any"];
   const { question: { unit, tolerance }, open, mayAnswer, draft } = asking;
   if (!open) return drawAnswer(asking);
   const label = clauses([t("Your answer"), unit]);
   const submit = (/** @type {KeyboardEvent} */ { key }) => key === "Enter" && draft !== null && asking.lock();
   return html`
     <div class="numberf" @keydown="${submit}">
-      ${numberInput({ label, initial: draft, disabled: !mayAnswer, change: asking.choose })}
+      ${numberInput({ label, initial: draft, disabled: !mayAnswer, pattern, change: asking.choose })}
       ${drawUnit(unit)}
     </div>
+    <p class="how number-hint">${hint}</p>
     ${tolerance ? html`<p class="how">${describeTolerance(tolerance, asking.question)}</p>` : null}
   `;
 }

@@ -4,12 +4,12 @@
 /** @import { Question } from "../../static/js/generated/frames.js" */
 
 import assert from "node:assert/strict";
-import { asVoted, Ballots } from "../../static/js/teaching/lectures/student/ballots.js";
+import { asVoted, Ballots, noteOn } from "../../static/js/teaching/lectures/student/ballots.js";
 import { dashOf } from "../../static/js/teaching/lectures/dashboard/model.js";
 import { nameOf, selectionOf } from "../../static/js/teaching/lectures/student/shared_view.js";
 import { initials } from "../../static/js/teaching/lectures/initials.js";
 import { statusOf } from "../../static/js/teaching/lectures/student/status.js";
-import { applyFrame } from "../../static/js/teaching/lectures/document.js";
+import { applyFrame, lostCountdown } from "../../static/js/teaching/lectures/document.js";
 
 /**
  * @param {Partial<Row>} row
@@ -39,6 +39,7 @@ const student = (row) => ({
   earlier: false,
   hand: null,
   missed: {},
+  counted: {},
   ...row,
 });
 
@@ -118,6 +119,7 @@ const course = () => ({
     earlier: null,
     ballots: [],
     hand: false,
+    counted: {},
   },
   presence: { presenter: null, others: [], count: 2 },
   view: null,
@@ -398,4 +400,41 @@ Deno.test("initials have at most two letters, and numbers keep their digits", ()
     "🙂": "",
   };
   for (const [name, letters] of Object.entries(names)) assert.equal(initials(name), letters, name);
+});
+
+Deno.test("a phone says when the answer that it shows isn't the graded one", () => {
+  const ballot = { question: "q", choice: "a", right: true, feedback: null, is_void: false };
+  const right = asVoted({ ...question, state: "right", came_true: "a" }, ballot);
+  const me = { ...course().me, ballots: [ballot] };
+  assert.equal(noteOn(right, { ...me, counted: { q: { choice: "a", right: true } } }, false), "");
+  assert.match(noteOn(right, { ...me, counted: { q: { choice: "b", right: false } } }, false), /first .* was wrong/);
+  assert.match(noteOn(right, { ...me, counted: { q: { choice: null, right: null } } }, false), /skipped/);
+  assert.match(noteOn(right, { ...me, ballots: [{ ...ballot, is_graded: false }] }, false), /doesn't earn points/);
+
+  const locked = { ...ballot, right: null };
+  assert.equal(noteOn(asVoted(question, locked), { ...me, ballots: [locked] }, false), "");
+  assert.match(noteOn(question, { ...me, ballots: [locked] }, true), /already answered/);
+  const barred = { ...me, ballots: [{ ...locked, is_barred: true }] };
+  assert.match(noteOn(asVoted(question, locked), barred, false), /can't vote again/);
+});
+
+Deno.test("the dashboard shows an earlier answer that is graded in place of the new one", () => {
+  const [first, second] = [{ choice: "b", right: false }, { choice: "a", right: true }];
+  const rows = [first, second].map((given) => student({ answers: { q: second }, counted: { q: given } }));
+  const { students, polls } = dashOf({ ...course(), rows, splits: [split({})] }, "open", "");
+  assert.deepEqual(students.map(({ counted }) => counted), [{ q: "wrong" }, {}]);
+  assert.equal(polls[0].earlier, 1);
+});
+
+Deno.test("a countdown that a restart has stopped is announced, unless its vote has closed", () => {
+  const withHead = (/** @type {Partial<LectureDocument["head"]>} */ head) => ({
+    ...course(),
+    type: /** @type {const} */ ("class"),
+    head: { ...course().head, ...head },
+  });
+  const voting = { question: "q", closed: false, is_repeated: false };
+  const before = withHead({ voting, closing: { question: "q", until_ms: 60_000 } });
+  assert.match(lostCountdown(before, withHead({ voting })), /countdown has stopped/);
+  assert.equal(lostCountdown(before, before), "");
+  assert.equal(lostCountdown(before, withHead({ voting: { ...voting, closed: true } })), "");
 });

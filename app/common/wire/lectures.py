@@ -138,6 +138,13 @@ class Head(Document):
     voting: Voting | None = None
 
 
+class Given(Document):
+    """A student's answer to a question. `right` is null until the run decides it."""
+
+    choice: str | None
+    right: bool | None
+
+
 class Ballot(Document):
     """The member's own answer to a question. `right` and `feedback` are null until the run decides it."""
 
@@ -147,12 +154,15 @@ class Ballot(Document):
     feedback: str | None
     marked: str | None = Field(None, description="the blank whose choice makes the member's rule fail")
     is_void: bool = Field(False, description="the presenter changed the run after this vote, so it has no verdict")
+    is_barred: bool = Field(False, description="the member has answered alone, and so cannot join the second vote")
+    is_graded: bool = True
 
 
 class Me(Document):
     """The recipient of this frame. `room` is the presenter's room, `own` the member's private room, if there is one.
 
     `earlier` is the private room from the class's previous scenario, until the member starts a new one.
+    `counted` has the graded answer to each question that is decided, which may be from another room or round.
     """
 
     id: str
@@ -166,6 +176,7 @@ class Me(Document):
     earlier: Seat | None
     ballots: list[Ballot]
     hand: bool = False
+    counted: dict[str, Given] = Field(default_factory=dict)
 
 
 class Present(Document):
@@ -202,13 +213,6 @@ class Cell(Document):
     time_us: int | None
 
 
-class Given(Document):
-    """A student's answer to a question. `right` is null until the run decides it."""
-
-    choice: str | None
-    right: bool | None
-
-
 class Row(Document):
     """A student on the dashboard. `name` is the pseudonym while names are hidden. `hand` is when the student raised it.
     `missed` is why there is no answer to a question that is closed: the student was away, came later, or gave none.
@@ -241,6 +245,7 @@ class Row(Document):
     earlier: bool
     hand: int | None = None
     missed: dict[str, Missed] = Field(default_factory=dict)
+    counted: dict[str, Given] = Field(default_factory=dict, description="the answers that are graded, as in `Me`")
 
 
 class Bar(Document):

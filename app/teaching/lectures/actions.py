@@ -86,6 +86,7 @@ async def explore(
                 time_us=start.now_us,
             )
         )
+        session.subscribers.note_progress(member, member.own)
     session.room_changed(room)
     session.subscribers.mark_changed(member.id)
     return session.seat(member, room.id), True

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import asyncio
-from collections.abc import AsyncIterator, Container, Iterator, Sequence
+from collections.abc import AsyncIterator, Container, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from time import gmtime, time
 from typing import Final
@@ -20,8 +20,10 @@ from app.learning.lessons.marks import PRESENTER
 from app.teaching.grading.formats.tables import csv_text
 from app.teaching.grading.lecture import LectureGrading, write_grading
 from app.teaching.grading.sources import GRADING
+from app.teaching.lectures.answers import counted_answers
+from app.teaching.lectures.asked import asked_questions
 from app.teaching.lectures.session import LectureSession
-from app.teaching.lectures.state import Member, Poll, Private, Round, Vote
+from app.teaching.lectures.state import LectureState, Member, Poll, Private, Round, Vote
 from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Answered, Extras
 
@@ -77,7 +79,7 @@ async def archive(
                 index.append((participant, shown, "", f"{job.kind}, lost", "", left_at))
                 continue
             lesson = room.lesson_name
-            for entry in _entries(job, room):
+            for entry in _entries(session.state, job, room):
                 header = header_of(room.id, lesson, participant, entry.given_until, room.revision)
                 text = sign(await room.trace(entry.branch, header, entry.extras, room.give_way), signer)
                 name = f"{_folder(job.member, names)}/{job.kind}-{room.id[:6]}-{entry.branch.id}.trace.jsonl"
@@ -96,7 +98,8 @@ async def archive(
 async def trace_of(session: LectureSession, signer: Signer, job: Job) -> str | None:
     """Return the trace of a job's best branch, or None if its room is lost."""
     room = await session.load_room(job.room)
-    entry = max(_entries(job, room), key=lambda each: each.points or 0, default=None) if room is not None else None
+    entries = _entries(session.state, job, room) if room is not None else []
+    entry = max(entries, key=lambda each: each.points or 0, default=None)
     if room is None or entry is None:
         return None
     header = header_of(room.id, room.lesson_name, job.member.name, entry.given_until, room.revision)
@@ -117,21 +120,44 @@ def list_jobs(session: LectureSession, only: Container[str] | None) -> Iterator[
                 yield Job("followed", member, each)
 
 
-def _entries(job: Job, room: Room) -> list[OwnTrace]:
+def _entries(state: LectureState, job: Job, room: Room) -> list[OwnTrace]:
     if room.guide is None:
         return [OwnTrace(room.branch, Extras())]
-    if job.kind == "followed":
-        return _followed(job, room, room.guide)
-    if job.private is None:
+    if job.kind == "class":
         return [OwnTrace(room.branch, room.guide.extras(room.branch))]
-    return entries_of_private_room(room, job.private)
+    if job.private is None:
+        entries = _followed(job, room, room.guide, asked_questions(state, job.round.lesson or ""))
+        given = {poll.id: vote for poll in job.round.polls.values() if (vote := _ballot(poll, job.member))}
+    else:
+        entries, given = entries_of_private_room(room, job.private), job.private.answers
+    counted = counted_answers(state, job.member, job.round).items()
+    earlier = {question: vote for question, vote in counted if question in given and vote.order < given[question].order}
+    return [_dated_after(entry, earlier) for entry in entries]
 
 
-def _followed(job: Job, room: Room, guide: Guide) -> list[OwnTrace]:
-    """Return the presenter's active branch with a member's votes, and each other branch that decided one of them."""
+def _dated_after(entry: OwnTrace, earlier: Mapping[str, Vote]) -> OwnTrace:
+    """Date a trace's answers after the `earlier` ones. Of two answers in one second, a grader would take the better."""
+    answers = tuple(
+        replace(each, answered_s=max(each.answered_s, earlier[each.question].at + 1))
+        if each.question in earlier and each.answered_s is not None
+        else each
+        for each in entry.extras.answers
+    )
+    return replace(entry, extras=replace(entry.extras, answers=answers))
+
+
+def _followed(job: Job, room: Room, guide: Guide, graded: Container[tuple[str, str]]) -> list[OwnTrace]:
+    """Return the presenter's active branch with a member's votes, and each other branch that decided one of them.
+
+    A vote that the presenter skipped has no verdict, so it is left out if another round has `graded` its question.
+    """
+    polls = job.round.polls.values()
+    passed = {poll.id for poll in polls if poll.came_true is None and (job.round.scenario, poll.id) in graded}
     ballots: dict[Branch, list[Answered]] = {room.branch: []}
-    for poll in job.round.polls.values():
-        if (vote := _ballot(poll, job.member)) is not None:
+    for poll in polls:
+        vote = _ballot(poll, job.member)
+        # A design from a private room is tested there.
+        if vote is not None and not (vote.alone and guide.scenario.question(poll.id).is_per_branch):
             branch = _deciding_branch(room, guide, poll.id)
             if vote.is_void:
                 # On a branch without a verdict, the vote still counts as participation.
@@ -147,9 +173,10 @@ def _followed(job: Job, room: Room, guide: Guide) -> list[OwnTrace]:
                 answer = Answered(poll.id, vote.choice or "", position, vote.right, answered_s=vote.at)
                 ballots.setdefault(branch, []).append(answer)
     entries = []
-    for branch, answers in ballots.items():
+    for branch, votes in ballots.items():
         declined = tuple(replace(each, who=PRESENTER) for each in guide.declined(branch))
         skipped = guide.progress(branch).skipped
+        answers = [each for each in votes if each.question not in passed & skipped.questions]
         skipped = replace(skipped, questions=skipped.questions - {answer.question for answer in answers})
         extras = Extras((*_skips(guide, branch, answers), *answers), declined=declined, skipped=skipped)
         entries.append(OwnTrace(branch, extras, branch.last_position))
@@ -187,9 +214,9 @@ def _deciding_branch(room: Room, guide: Guide, question: str) -> Branch:
 
 
 def _ballot(poll: Poll, member: Member) -> Vote | None:
-    """Return a member's vote on a lesson question, unless it was cast in a private room."""
+    """Return a member's vote on a lesson question, unless it is a skip in a private room, which that room judges."""
     vote = poll.votes.get(member.id) if not poll.own else None
-    return vote if vote is not None and not vote.alone else None
+    return vote if vote is not None and (vote.choice is not None or not vote.alone) else None
 
 
 def _folder(member: Member, names: bool) -> str:

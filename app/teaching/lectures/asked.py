@@ -8,9 +8,10 @@ from dataclasses import replace
 from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.results import ProblemResult
 from app.learning.judging.rubric import Rubric
+from app.learning.lessons import Scenario
 from app.learning.practice.exercises import AttemptOutcome, Exercise
 from app.teaching.grading.exercises import score_exercises
-from app.teaching.lectures.state import CORRECT, OTHER, LectureState, PosedProblem
+from app.teaching.lectures.state import CORRECT, OTHER, LectureState, PosedProblem, Round
 
 
 def asked_questions(state: LectureState, lesson: str) -> set[tuple[str, str]]:
@@ -28,8 +29,21 @@ def asked_questions(state: LectureState, lesson: str) -> set[tuple[str, str]]:
         if not poll.own
         and poll.came_true is not None
         and not any(vote.is_void for vote in poll.votes.values())
-        and any(vote.choice and not vote.alone for member, vote in poll.votes.items() if member in students)
+        and any(vote.choice and vote.is_class_vote for member, vote in poll.votes.items() if member in students)
     }
+
+
+def ungraded_questions(state: LectureState, taught: Round, scenario: Scenario) -> frozenset[str]:
+    """Return the questions that earn no points, except those on which the class may still vote in this round."""
+    weights, asked = state.settings.weights, asked_questions(state, taught.lesson or "")
+    decided = {poll.id for poll in taught.polls.values() if poll.came_true is not None}
+    left_out = {question for question in decided if (scenario.id, question) not in asked}
+    return frozenset(
+        each.id
+        for each in scenario.questions
+        if not weights.get("questions", each.points)
+        or (weights.get("asked_only") and (each.is_per_branch or each.id in left_out))
+    )
 
 
 def restrict_to_asked(assignment: GradedLesson, asked: Collection[tuple[str, str]]) -> GradedLesson:

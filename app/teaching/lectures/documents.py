@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping
 from itertools import islice
 from typing import Any, Final
 
@@ -29,8 +28,9 @@ from app.common.wire.lectures import (
     Voting,
 )
 from app.common.wire.server import Option, RuleForm
-from app.learning.lessons import Question, Scenario
+from app.learning.lessons import Scenario
 from app.teaching.auth.codes import format_code
+from app.teaching.lectures.answers import counted_answers, shown_answers
 from app.teaching.lectures.asked import grades_problems
 from app.teaching.lectures.capacity import low_limits
 from app.teaching.lectures.snapshot import LectureSnapshot
@@ -143,17 +143,12 @@ def lesson(snapshot: LectureSnapshot) -> LectureLesson:
                 kind=question.kind,
                 options=[Option(id=id_, says=says) for id_, says in question.labels()],
                 form=RuleForm(**form) if (form := question.form()) else None,
-                graded=_is_graded(question, snapshot.live.state.settings.weights),
+                graded=question.id not in snapshot.ungraded,
             )
             for question in (scenario.questions if scenario is not None else ())
         ],
         notes=_notes(scenario) if scenario is not None else [],
     )
-
-
-def _is_graded(question: Question, weights: Mapping[str, float]) -> bool:
-    """Return whether a vote on a question can earn points. A design cannot, if only the asked questions count."""
-    return question.points > 0 and not (question.is_per_branch and weights.get("asked_only"))
 
 
 def _notes(scenario: Scenario) -> list[Note]:
@@ -170,6 +165,7 @@ def me(snapshot: LectureSnapshot, member: Member) -> Me:
     """Return a member's own role, rooms and votes."""
     live, state = snapshot.live, snapshot.live.state
     own, before = _kept(snapshot, member.own), _kept(snapshot, member.rooms[-1] if member.rooms else None)
+    polls = state.round.polls
     return Me(
         id=member.id,
         name=member.name,
@@ -182,17 +178,20 @@ def me(snapshot: LectureSnapshot, member: Member) -> Me:
         earlier=live.seat(member, before) if before is not None and member.own is None else None,
         ballots=[
             Ballot(
-                question=poll.id,
+                question=question,
                 choice=vote.choice,
                 right=vote.right,
                 feedback=vote.feedback,
                 marked=vote.marked,
                 is_void=vote.is_void,
+                is_barred=polls[question].is_barred(member.id),
+                is_graded=question not in snapshot.ungraded,
             )
-            for poll in state.round.polls.values()
-            if (vote := poll.votes.get(member.id)) is not None and not poll.awaits(member.id)
+            for question, vote in shown_answers(state, member, state.round).items()
+            if question in polls and not polls[question].awaits(member.id)
         ],
         hand=member.hand is not None,
+        counted=_counted(snapshot, member),
     )
 
 
@@ -221,8 +220,8 @@ def row(snapshot: LectureSnapshot, member: Member) -> Row:
     )
     own = earlier or snapshot.own.get(member.id)
     own_id = own.id if own is not None else _kept(snapshot, member.own) if snapshot.round is state.round else None
-    answers = answers_of(snapshot, member)
-    right = sum(snapshot.points.get(question, 0) for question, given in answers.items() if given.right)
+    answers, counted = answers_of(snapshot, member), _counted(snapshot, member)
+    right = sum(snapshot.points.get(question, 0) for question, given in (answers | counted).items() if given.right)
     here = own if where == "exploring" else snapshot.room if where == "following" else None
     is_alone = standing is not None and where != "following"
     return Row(
@@ -235,6 +234,7 @@ def row(snapshot: LectureSnapshot, member: Member) -> Row:
         step=standing.step if standing is not None and is_alone else snapshot.step,
         goals=standing.goals if standing is not None and standing.goals else snapshot.blank,
         answers=answers,
+        counted=counted,
         points=right + (standing.goal_points if standing is not None else 0),
         possible_points=snapshot.possible_points,
         forks=standing.forks if standing is not None else 0,
@@ -257,18 +257,21 @@ def row(snapshot: LectureSnapshot, member: Member) -> Row:
 
 
 def answers_of(snapshot: LectureSnapshot, member: Member) -> dict[str, Given]:
-    """Return a student's answers by question. A vote in the lecture overrides an answer in a private room."""
-    standing = snapshot.standings.get(member.id)
-    # A private room skips the questions that the class had passed, but the student did not skip those.
-    passed = {poll.id for poll in snapshot.round.question_polls if poll.closed}
-    answers = standing.answers if standing is not None else {}
-    alone = {name: given for name, given in answers.items() if given.choice is not None or name not in passed}
-    ballots = {
-        poll.id: Given(choice=vote.choice, right=vote.right)
-        for poll in snapshot.round.question_polls
-        if (vote := poll.votes.get(member.id)) is not None
+    """Return a student's answers in the round, by question. Practice problems are left out."""
+    problems = {poll.id for poll in snapshot.round.polls.values() if poll.problem is not None}
+    answers = shown_answers(snapshot.live.state, member, snapshot.round).items()
+    return {name: Given(choice=vote.choice, right=vote.right) for name, vote in answers if name not in problems}
+
+
+def _counted(snapshot: LectureSnapshot, member: Member) -> dict[str, Given]:
+    """Return the answers that are graded, in whichever round and room they were given. A design may be retried."""
+    questions = snapshot.scenario.questions if snapshot.scenario is not None else ()
+    counted = counted_answers(snapshot.live.state, member, snapshot.round)
+    return {
+        each.id: Given(choice=vote.choice, right=vote.right)
+        for each in questions
+        if (vote := counted.get(each.id)) is not None and not each.is_per_branch
     }
-    return {**alone, **ballots}
 
 
 def missed_by(poll: Poll, member: Member) -> Missed:
@@ -316,7 +319,7 @@ def split(snapshot: LectureSnapshot, poll: Poll) -> Split:
             for choice in [*listed, *others, *skipped]
         ],
         answered=len(votes),
-        of=len(known),
+        of=sum(not poll.is_barred(member) for member in known),
         closed=poll.closed,
         came_true=poll.came_true,
         revealed=poll.revealed,

@@ -90,7 +90,7 @@ class MemberExplored(MemberRecord, kind="explored"):
 
 
 class StandingChanged(MemberRecord, kind="progress"):
-    """A member's `Standing` in their private room has changed."""
+    """A member's `Standing` in one of their private rooms has changed."""
 
     room: str | None = optional(None)
     step: int
@@ -100,6 +100,7 @@ class StandingChanged(MemberRecord, kind="progress"):
     forks: int
     forks_at_one: int
     done: bool
+    watched: Sequence[str] = optional(())
 
 
 class HandMoved(MemberRecord, kind="hand"):
@@ -129,12 +130,16 @@ class PollOpened(PollRecord, kind="asked"):
 
 
 class VoteCast(PollRecord, MemberRecord, kind="voted"):
-    """A member has voted, or skipped with None. `alone` marks an answer from a private room."""
+    """A member has voted, or skipped with None. `alone` marks an answer from a private room.
+
+    Such an answer is `in_time` if it was given while the class was voting.
+    """
 
     choice: str | None
     position: int
     branch: str = optional("")
     alone: bool = optional(False)
+    in_time: bool = optional(False)
 
 
 class PollClosed(PollRecord, kind="closed"):

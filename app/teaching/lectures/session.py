@@ -26,6 +26,7 @@ from app.storage import Journal
 from app.teaching.auth.sign_out import SignOutTexts, expel
 from app.teaching.auth.tokens import member_of
 from app.teaching.event_log.log import EventLog
+from app.teaching.lectures.answers import shown_answers
 from app.teaching.lectures.designs import judge_repairs, open_poll
 from app.teaching.lectures.live_lecture import LiveLecture
 from app.teaching.lectures.outdated_votes import needs_second_round, outdated_moments
@@ -35,7 +36,6 @@ from app.teaching.lectures.state import LectureState, Member, Poll
 from app.teaching.lectures.subscribers import Subscribers
 from raft_core.sim.timeline import Branch
 
-"""The prefix of the journal streams of lectures."""
 MAX_CONCURRENT_FORKS: Final = 2
 """The maximum number of private rooms that a lecture creates concurrently. Further requests wait."""
 FROZEN: Final = Errors.frozen()
@@ -205,26 +205,31 @@ class LectureSession(LiveLecture, Lecture):
 
     def _asked_alone(self, room: Room, question: Question) -> None:
         """Count an answer or a skip in a private room as the student's vote, because the first answer counts."""
-        poll = self.state.round.polls.get(question.id)
-        member = next((each for each in self.state.students if each.own and each.own.room == room.id), None)
-        if poll is None or member is None or member.id in poll.votes or question.state == "open":
+        found = [(each, private) for each in self.state.students for private in each.rooms if private.room == room.id]
+        if not found or question.state == "open":
             return
-        if poll.closed and not poll.is_held:
+        ((member, private),) = found
+        self.subscribers.note_progress(member, private)
+        self.subscribers.mark_changed(member.id)
+        poll = self.state.round.polls.get(question.id) if self.state.rounds[private.round] is self.state.round else None
+        if poll is None or member.id in poll.votes or (poll.closed and not poll.is_held):
             return
-        self._note_vote(poll, member, None if question.is_late else question.chosen)
+        self._note_vote(poll, member, None if question.is_late else question.chosen, in_time=not poll.closed)
         self.subscribers.mark_all_changed()
 
     def _take_over_answers(self, poll: Poll) -> None:
         """Copy into a new poll the answers of students who were ahead of the class."""
         for member in self.state.students:
-            given = member.standing.answers.get(poll.id) if member.standing is not None else None
+            given = shown_answers(self.state, member, self.state.round).get(poll.id)
             if given is not None and member.id not in poll.votes:
                 self._note_vote(poll, member, given.choice)
 
-    def _note_vote(self, poll: Poll, member: Member, choice: str | None) -> None:
+    def _note_vote(self, poll: Poll, member: Member, choice: str | None, *, in_time: bool = False) -> None:
         room = self.known_room(self.state.round.room)
         position = room.branch.last_position if room is not None else 0
-        self.log.note(VoteCast(member=member.id, question=poll.id, choice=choice, position=position, alone=True))
+        self.log.note(
+            VoteCast(member=member.id, question=poll.id, choice=choice, position=position, alone=True, in_time=in_time)
+        )
 
     def room_changed(self, room: Room) -> None:
         """Schedule a dashboard update for a room."""

@@ -4,15 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
+from functools import cached_property
 
 from app.common.wire.lectures import Cell, Where
 from app.lab.live.room import Room
 from app.learning.lessons import Scenario
+from app.teaching.lectures.asked import ungraded_questions
 from app.teaching.lectures.live_lecture import LiveLecture
 from app.teaching.lectures.state import Member, Round, Standing
 
 
-@dataclass(slots=True, frozen=True)
+@dataclass(frozen=True)
 class LectureSnapshot:
     """The inputs of the lecture documents.
 
@@ -33,6 +35,11 @@ class LectureSnapshot:
     round: Round
     standings: Mapping[str, Standing]
     watch_key_version: str = ""
+
+    @cached_property
+    def ungraded(self) -> frozenset[str]:
+        """The questions of the round that earn no points."""
+        return ungraded_questions(self.live.state, self.round, self.scenario) if self.scenario else frozenset()
 
 
 def earlier_scene(live: LiveLecture, number: int, scenario: Scenario | None) -> LectureSnapshot:

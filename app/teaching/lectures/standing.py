@@ -37,6 +37,14 @@ def progress_of(room: Room, private: Private) -> Standing:
         standing.answers = {
             question: Given(choice=choice, right=right) for question, (choice, right) in guide.answers(branch).items()
         }
+        # A question that a run decides while it is open has no time of answer, so a grader prefers any other answer.
+        timed = {each.question for each in guide.extras(branch).answers if each.answered_s is not None}
+        standing.watched = [
+            each.question.id
+            for each in guide.progress(branch).given
+            if (each.choice is None or each.is_late) and each.decided_at is not None and not each.is_skipped
+            if each.question.id in timed
+        ]
     return standing
 
 

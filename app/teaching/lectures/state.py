@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
+from itertools import count
 from typing import Any, Final
 
 from app.common.wire.lectures import Cell, Demonstration, Given, Role
@@ -51,13 +52,14 @@ OTHER: Final = "other"
 
 @dataclass(slots=True)
 class Private:
-    """A member's private room, and the point at which it was forked from the presenter's."""
+    """A member's private room, and the point at which it was forked from the presenter's, and its answers."""
 
     room: str
     round: int
     branch: str
     position: int
     time_us: int
+    answers: dict[str, Vote] = field(default_factory=dict)
 
 
 @dataclass(slots=True)
@@ -71,6 +73,8 @@ class Standing:
     forks: int = 0
     forks_at_one: int = 0
     done: bool = False
+    watched: list[str] = field(default_factory=list)
+    """The questions that the member has skipped, and whose outcome they have then seen."""
 
     def to_record(self, member: str, room: str) -> StandingChanged:
         """Return the record that stores this as a member's standing in their private room."""
@@ -84,6 +88,7 @@ class Standing:
             forks=self.forks,
             forks_at_one=self.forks_at_one,
             done=self.done,
+            watched=self.watched,
         )
 
 
@@ -129,6 +134,12 @@ class Vote:
     """The presenter's branch on which the vote was cast. Versions before 0.8.0 did not record it."""
     is_void: bool = False
     """Whether the vote has no verdict, because only a run that the presenter changed afterwards contradicts it."""
+    is_decided: bool = False
+    """Whether a run has shown the member the outcome of their answer or skip."""
+    is_class_vote: bool = False
+    """Whether the answer was given while the class was voting, in the presenter's room or a private one."""
+    order: int = 0
+    """The place among all answers of the lecture. `at` cannot tell, because it has whole seconds."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -212,6 +223,11 @@ class Poll:
         """The votes of both rounds."""
         return [*(self.first_votes or {}).values(), *self.votes.values()]
 
+    def is_barred(self, member: str) -> bool:
+        """Return whether a member cannot take part in the second round, because they have answered alone."""
+        is_repeated = self.first_votes is not None and member in self.votes
+        return is_repeated and member in self.answered_alone and member not in self.repeaters
+
     def awaits(self, member: str) -> bool:
         """Return whether a member can vote now."""
         if self.closed or member not in self.votes:
@@ -267,6 +283,7 @@ class LectureState(SessionState):
         self.rounds: list[Round] = []
         self.durations: dict[int, list[int]] = {}
         """By step, the seconds that members needed for it in this round."""
+        self._orders = count()
 
     @property
     def round(self) -> Round:
@@ -421,10 +438,8 @@ class LectureState(SessionState):
 
     def _change_standing(self, record: StandingChanged) -> None:
         member, at = self.members[record.member], record.at
-        if record.room is not None and (member.own is None or member.own.room != record.room):
-            return
-        before = member.standing
-        member.standing = Standing(
+        private = next((each for each in member.rooms if each.room == record.room), None) if record.room else member.own
+        standing = Standing(
             record.step,
             [Cell.model_validate(cell) for cell in record.goals],
             {question: Given.model_validate(given) for question, given in record.answers.items()},
@@ -432,13 +447,26 @@ class LectureState(SessionState):
             record.forks,
             record.forks_at_one,
             record.done,
+            list(record.watched),
         )
-        for question in member.standing.answers.keys() & self.round.polls.keys():
-            self.round.polls[question].answered_alone.add(member.id)
-        if before is not None and member.standing.step > before.step:
+        if private is not None:
+            self._add_private_answers(member, private, standing, at)
+        if record.room is not None and (private is None or private is not member.own):
+            return
+        before, member.standing = member.standing, standing
+        if before is not None and standing.step > before.step:
             self.durations.setdefault(before.step, []).append(at - member.since)
-        if before is None or member.standing.step != before.step:
+        if before is None or standing.step != before.step:
             member.since = at
+
+    def _add_private_answers(self, member: Member, private: Private, standing: Standing, at: int) -> None:
+        polls = self.rounds[private.round].polls
+        for question, given in standing.answers.items():
+            vote = private.answers.setdefault(question, Vote(None, 0, at, alone=True, order=next(self._orders)))
+            vote.choice, vote.right = given.choice, given.right
+            vote.is_decided = given.right is not None or question in standing.watched
+            if question in polls:
+                polls[question].answered_alone.add(member.id)
 
     def _forget(self, member: str) -> None:
         super()._forget(member)
@@ -470,7 +498,9 @@ class LectureState(SessionState):
 
     def _add_vote(self, record: VoteCast) -> None:
         poll, member = self._poll(record), record.member
-        poll.votes[member] = Vote(record.choice, record.position, record.at, alone=record.alone, branch=record.branch)
+        vote = Vote(record.choice, record.position, record.at, alone=record.alone, branch=record.branch)
+        vote.order, vote.is_class_vote = next(self._orders), record.in_time or not record.alone
+        poll.votes[member] = vote
         if poll.first_votes is not None:
             poll.repeaters.add(member)
         if record.alone:
@@ -491,6 +521,8 @@ class LectureState(SessionState):
             vote.is_void = vote.right is False and [vote.branch, vote.position] in (record.outdated or ())
             if vote.is_void:
                 vote.right = vote.feedback = None
+            # Whoever skips a question in a private room may still be waiting for its outcome there.
+            vote.is_decided = not vote.is_void and (vote.choice is not None or not vote.alone)
             vote.marked = (record.marked or {}).get(vote.choice or "")
         poll.right_options = frozenset(part for choice in record.right or () for part in poll.parts(choice))
 

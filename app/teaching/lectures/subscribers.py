@@ -30,7 +30,7 @@ from app.teaching.lectures.live_lecture import LiveLecture
 from app.teaching.lectures.records import LectureRecord
 from app.teaching.lectures.snapshot import LectureSnapshot, snapshot_of
 from app.teaching.lectures.standing import progress_of
-from app.teaching.lectures.state import Member
+from app.teaching.lectures.state import Member, Private
 
 BEAT_S: Final = 0.25
 """Changes are sent at most this often."""
@@ -153,7 +153,7 @@ class Subscribers:
             # The room may be unloaded before the next update.
             for member in self._live.state.students:
                 if member.own is not None and member.own.room == room.id:
-                    self._note_progress(member)
+                    self.note_progress(member, member.own)
         self._beat()
 
     def mark_all_changed(self) -> None:
@@ -214,7 +214,7 @@ class Subscribers:
         owners = {member.own.room: member for member in state.students if member.own is not None}
         for name in rooms:
             if (owner := owners.get(name)) is not None:
-                self._note_progress(owner)
+                self.note_progress(owner, owner.own)
                 members.add(owner.id)
         if not self._watchers:
             return
@@ -233,14 +233,12 @@ class Subscribers:
             if everything or watcher.member in members:
                 self._tell_me(watcher, snapshot)
 
-    def _note_progress(self, member: Member) -> None:
-        """Record a student's progress if it has changed."""
-        live = self._live
-        room = live.known_room(member.own.room) if member.own is not None else None
-        if room is None or member.own is None:
+    def note_progress(self, member: Member, private: Private | None) -> None:
+        """Record a student's progress in a private room, unless that is their current one and nothing has changed."""
+        if private is None or (room := self._live.known_room(private.room)) is None:
             return
-        progress = progress_of(room, member.own)
-        if member.standing != progress:
+        progress = progress_of(room, private)
+        if private is not member.own or member.standing != progress:
             self._log.note(progress.to_record(member.id, room.id))
 
     def _changed(self, snapshot: LectureSnapshot) -> LectureChanges:

@@ -127,6 +127,13 @@
  */
 
 /**
+ * A student's answer to a question. `right` is null until the run decides it.
+ * @typedef {object} Given
+ * @property {string|null} choice
+ * @property {boolean|null} right
+ */
+
+/**
  * The member's own answer to a question. `right` and `feedback` are null until the run decides it.
  * @typedef {object} Ballot
  * @property {string} question
@@ -135,12 +142,15 @@
  * @property {string|null} feedback
  * @property {string|null} [marked]
  * @property {boolean} is_void
+ * @property {boolean} is_barred
+ * @property {boolean} is_graded
  */
 
 /**
  * The recipient of this frame. `room` is the presenter's room, `own` the member's private room, if there is one.
  *
  * `earlier` is the private room from the class's previous scenario, until the member starts a new one.
+ * `counted` has the graded answer to each question that is decided, which may be from another room or round.
  * @typedef {object} Me
  * @property {string} id
  * @property {string} name
@@ -153,6 +163,7 @@
  * @property {Seat|null} earlier
  * @property {Ballot[]} ballots
  * @property {boolean} hand
+ * @property {{[key: string]: Given}} counted
  */
 
 /**
@@ -189,13 +200,6 @@
  */
 
 /**
- * A student's answer to a question. `right` is null until the run decides it.
- * @typedef {object} Given
- * @property {string|null} choice
- * @property {boolean|null} right
- */
-
-/**
  * A student on the dashboard. `name` is the pseudonym while names are hidden. `hand` is when the student raised it.
  * `missed` is why there is no answer to a question that is closed: the student was away, came later, or gave none.
  *
@@ -226,6 +230,7 @@
  * @property {boolean} earlier
  * @property {number|null} hand
  * @property {{[key: string]: "away"|"late"|"silent"}} missed
+ * @property {{[key: string]: Given}} counted
  */
 
 /**

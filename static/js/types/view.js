@@ -253,6 +253,7 @@
  * Changes to the lab while the user is in a lecture or homework.
  * @typedef {object} InAssignment
  * @property {boolean} votes the user may answer questions without having control
+ * @property {boolean} [showsLetters] options have the letters by which the class discusses them
  * @property {boolean} [follows] the playback controls are paused, because the user follows the presenter
  * @property {boolean} [hasSlide] in projector mode, a slide replaces the lesson panel
  * @property {string} whyNot the reason why the user cannot act now
@@ -272,6 +273,8 @@
  *   of `total`
  * @property {boolean} [isClosed] the homework accepts no more work
  * @property {number} [total]
+ * @property {(question: import("../generated/frames.js").Question) => string} [noteOn] why the answer on the screen
+ *   isn't the one that a lecture grades
  * @property {string} [goOnSays] the label for `goOn` when it does not lead to another scenario
  * @property {ReadonlyMap<string, Answered>} splits the class's answers by question, once the presenter reveals them
  */

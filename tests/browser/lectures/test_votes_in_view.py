@@ -2,10 +2,12 @@
 
 from playwright.sync_api import expect
 
+from tests.browser.class_states import ask
 from tests.browser.classes import STANDS, open_class, present, student
 from tests.browser.windows import Window, window_faults
 
 UNSENT = "Your vote isn't sent yet."
+SENTENCE = "Wait until its timer expires, then start a new election in a higher term"
 
 
 def test_votes_come_into_view_and_count_only_once_they_are_sent(page, new_context, server, windows):
@@ -33,6 +35,7 @@ def test_votes_come_into_view_and_count_only_once_they_are_sent(page, new_contex
     assert window_faults(presenter.page) == []
     expect(chidi.lab.lesson.get_by_text(UNSENT)).to_have_count(0)
     expect(chidi.lab.lesson.get_by_role("radio", checked=True)).to_have_count(0)
+    expect(amara.lab.lesson.locator("[data-letter=A]")).to_be_attached()
 
     amara.page.get_by_role("navigation", name="Panels").get_by_role("button", name="Logs").tap()
     ben.lab.top.get_by_role("button", name="Break a rule").tap()
@@ -45,3 +48,9 @@ def test_votes_come_into_view_and_count_only_once_they_are_sent(page, new_contex
 
     chidi.page.get_by_role("button", name="Explore alone").tap()
     expect(chidi.standing("The class is voting")).to_be_in_viewport()
+
+    path = f"/api/classes/{page.url.partition('#')[2]}"
+    ask(page.request, server.url, f"{path}/questions", {"prompt": "What next?", "options": [SENTENCE, "Nothing"]})
+    expect(amara.page.get_by_role("button", name=SENTENCE)).to_be_in_viewport(ratio=1)
+    ask(page.request, server.url, f"{path}/end", {})
+    expect(dashboard.poll.get_by_role("button", name="Close the vote")).to_have_count(0)

@@ -54,6 +54,20 @@ export function applyFrame(known, frame) {
 }
 
 /**
+ * Return a notice if a vote is still open after a reconnect but has no countdown, which a restart of the server stops.
+ * @param {LectureDocument|null} before
+ * @param {LectureFrame} frame
+ */
+export function lostCountdown(before, frame) {
+  const question = before?.head.closing?.question;
+  if (!question || frame.type !== "class" || frame.head.closing) return "";
+  const { voting, asks, problem } = frame.head;
+  const isOpen = asks?.question === question ||
+    [voting, problem].some((each) => each?.question === question && !each.closed);
+  return isOpen ? t("The countdown has stopped, and the vote is still open.") : "";
+}
+
+/**
  * Return whether the user is an owner or presenter of the lecture.
  * @param {LectureDocument} known
  */

@@ -373,6 +373,7 @@ export class QuestionBox {
     // A prompt describes the moment at which it was asked, and the picture shows the verdict's.
     const caption = isJudged(question) && !isRetry && !status.step.figure ? t("Asked earlier:") : null;
     const stakes = stakesOf(question, asking.vm);
+    const note = asking.vm.inAssignment?.noteOn?.(question) || (stakes.isLate && PRACTICE);
     const content = html`
       ${!isVerdict && heading}
       <p id="question" data-caption="${caption}">${question.prompt}</p>
@@ -381,7 +382,7 @@ export class QuestionBox {
       ${isVerdict && heading}
       ${status.ending && isJudged(question) && !isRetry && drawBriefly(question)}
       ${left && drawWayBack(left, this.#send)}
-      ${stakes.isLate && html`<p class="stakes">${PRACTICE}</p>`}
+      ${note && html`<p class="stakes">${note}</p>`}
       ${foot}
       ${stakes.cost && html`<p class="stakes">${stakes.cost}</p>`}
     `;

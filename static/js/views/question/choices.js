@@ -36,7 +36,7 @@ function drawChoices(asking) {
       look: classes("opt", chosen && "on", !open && "fixed", right && "right", split && "counted"),
       title: open && t("Key {letter}", { letter }),
       // The projector and the presenter refer to options by their letters.
-      letter: asking.vm.inAssignment?.votes ? letter : null,
+      letter: asking.vm.inAssignment?.showsLetters ? letter : null,
       mark: split ? drawOptionVotes(split, id) : failed || mark,
     });
   });

@@ -60,10 +60,15 @@ function goalCell(mark, isNew) {
   }
 }
 
-/** @param {Verdict|undefined} verdict */
-function answerCell(verdict = "open") {
+/**
+ * @param {Verdict|undefined} verdict
+ * @param {Verdict} [counted] the verdict of an earlier answer that is graded instead
+ */
+function answerCell(verdict = "open", counted) {
   const says = VERDICT_LABELS[verdict];
-  return html`<td class="g"><span class="pd ${MARKS[verdict]}" title="${says}">${says}</span></td>`;
+  const graded = counted && t("graded: {verdict}", { verdict: VERDICT_LABELS[counted] });
+  const earlier = counted && html`<span class="pd counted ${MARKS[counted]}" title="${graded}">${graded}</span>`;
+  return html`<td class="g"><span class="pd ${MARKS[verdict]}" title="${says}">${says}</span>${earlier}</td>`;
 }
 
 /** @param {Student} student */
@@ -108,7 +113,7 @@ function row(student, before, dash, ask) {
       </th>
       ${dash.steps > 0 && html`<td class="num st">${student.step || ""}</td>`}
       ${dash.goals.map(({ id }) => goalCell(student.goals[id], wasUnmet(id)))}
-      ${dash.questions.map(({ id }) => answerCell(student.answers[id]))}
+      ${dash.questions.map(({ id }) => answerCell(student.answers[id], student.counted[id]))}
       <td class="at num">${student.at}</td>
       <td class="note">${needs}</td>
       <td class="act">${!dash.over && menuButton(student, dash, ask)}</td>

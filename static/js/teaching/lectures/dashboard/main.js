@@ -27,7 +27,7 @@ import { createPace } from "./progress.js";
 import { createPolls } from "./polls.js";
 import { createDeletionNotice } from "../../shared/retention.js";
 import { linkToCourse } from "../../shared/way_back.js";
-import { applyFrame, presents, scenarioTitle } from "../document.js";
+import { applyFrame, lostCountdown, presents, scenarioTitle } from "../document.js";
 import { createTools } from "./toolbar.js";
 
 const MEMBERS_GONE = new Set([4401, 4404]);
@@ -295,6 +295,8 @@ async function start() {
       known = applyFrame(known, frame);
       if (known) announceNewMembers(before, known);
       if (known) announceMove(before, known);
+      const lost = lostCountdown(before, frame);
+      if (lost) render(lost, trouble);
       draw();
     },
     line: (state, code) => {

@@ -44,6 +44,14 @@ function verdictOf({ choice, right }) {
 }
 
 /**
+ * Return whether a student's grade has another answer to a question than the one in this round.
+ * @param {Row} row
+ * @param {string} id
+ */
+const countsAnother = ({ answers, counted }, id) =>
+  id in counted && (counted[id].choice !== answers[id]?.choice || counted[id].right !== answers[id]?.right);
+
+/**
  * @param {Look} look
  * @param {number} step
  */
@@ -79,6 +87,9 @@ function studentOf(row, lesson, presented, lecture) {
       ...row.missed,
       ...Object.fromEntries(Object.entries(row.answers).map(([id, given]) => [id, verdictOf(given)])),
     },
+    counted: Object.fromEntries(
+      Object.entries(row.counted).filter(([id]) => countsAnother(row, id)).map(([id, given]) => [id, verdictOf(given)]),
+    ),
     at: row.done
       ? t("at the end")
       : row.time_us === null
@@ -102,9 +113,10 @@ const describeMissed = ({ away = 0, late = 0, silent = 0 }) =>
  * @param {Split} split
  * @param {LectureLesson} lesson
  * @param {Head} head
+ * @param {Student[]} students
  * @returns {Poll}
  */
-function pollOf(split, lesson, { closing, voting }) {
+function pollOf(split, lesson, { closing, voting }, students) {
   const { form, graded } = lesson.questions.find(({ id }) => id === split.question) ?? {};
   const rule = split.bars.filter(({ right }) => right).map(({ choice }) => choice?.split("=")[1]).join("+");
   return {
@@ -128,6 +140,7 @@ function pollOf(split, lesson, { closing, voting }) {
     firstAnswered: split.first_answered,
     until_ms: closing?.question === split.question ? closing.until_ms : null,
     form: form ? { form, rule: rule || null, votes: split } : undefined,
+    earlier: students.filter(({ counted }) => split.question in counted).length,
     isUngraded: graded === false,
     missed: describeMissed(split.missed),
   };
@@ -158,7 +171,7 @@ export function dashOf(known, line, origin) {
   const reading = presented ?? 0;
   const name = new Intl.Collator(undefined, { numeric: true });
   const students = (rows ?? []).map((row) => studentOf(row, lesson, presented, head.id));
-  const polls = reachedSplits(known).map((split) => pollOf(split, lesson, head));
+  const polls = reachedSplits(known).map((split) => pollOf(split, lesson, head, students));
   return {
     id: head.id,
     title: lesson.title || head.title,

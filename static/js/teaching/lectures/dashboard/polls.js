@@ -21,6 +21,12 @@ function drawChart(poll) {
     ${poll?.form ? ruleForm(poll.form) : html`<ul>${bars}</ul>`}
     ${poll?.form?.rule && html`<p class="faint">${t("The outlined choices form a rule that holds.")}</p>`}
     ${poll?.isUngraded && html`<p class="faint">${t("This question doesn't earn points.")}</p>`}
+    ${poll && poll.earlier > 0 &&
+      html`<p class="faint">${
+        t("{n:student has|students have} answered this question before. The first answer counts for the grade.", {
+          n: poll.earlier,
+        })
+      }</p>`}
     <p class="faint">${poll?.missed}</p>
   `;
 }
@@ -47,8 +53,9 @@ function drawReveal({ id, revealed, closed, isHeld }, ask) {
  */
 function drawVote(poll, over, ask) {
   const { id: question, closed, isHeld, own } = poll;
+  if (over) return null;
   if (!closed) return openVote({ ...poll, teaches: true }, (seconds) => ask({ type: "close", question, seconds }));
-  return !over && (isHeld || own) && closedVote({ isHeld }, (path) => ask({ type: "closed_vote", question, path }));
+  return (isHeld || own) && closedVote({ isHeld }, (path) => ask({ type: "closed_vote", question, path }));
 }
 
 /**

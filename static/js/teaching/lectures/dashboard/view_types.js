@@ -25,6 +25,7 @@
  * @property {number} step the lesson step; 0 before the first step and in an earlier room
  * @property {Record<string, GoalMark>} goals
  * @property {Record<string, Verdict>} answers
+ * @property {Record<string, Verdict>} counted the verdicts of earlier answers that are graded in place of these
  * @property {string} at the time in the student's run, formatted
  * @property {string|null} look the URL for watching the student's private room
  * @property {string[]} needs the reasons why the student may need help
@@ -47,6 +48,7 @@
  * @property {Bar[]} bars
  * @property {number} answered
  * @property {number} of
+ * @property {number} earlier the number of students for whom an earlier answer is graded
  * @property {boolean} judged the correct answer is known
  * @property {boolean} revealed
  * @property {boolean} closed it accepts no more answers

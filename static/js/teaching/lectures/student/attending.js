@@ -16,12 +16,12 @@ import { createBadge } from "./badge.js";
 import { createBar } from "../../shared/status_bar.js";
 import { confirmJump } from "../../../room/jumps.js";
 import { courseCrumbs, courseUrl } from "../../shared/way_back.js";
-import { Ballots } from "./ballots.js";
+import { Ballots, noteOn } from "./ballots.js";
 import { LectureSocket } from "../socket.js";
 import { openMove } from "../move_dialog.js";
 import { ViewSharing } from "./view_sharing.js";
 import { statusOf } from "./status.js";
-import { applyFrame, presents, scenarioTitle } from "../document.js";
+import { applyFrame, lostCountdown, presents, scenarioTitle } from "../document.js";
 import { setClock } from "../../../page/server_clock.js";
 import { createCustomQuestion } from "./custom_question.js";
 import { createLectureDemonstration } from "./demonstration.js";
@@ -348,6 +348,8 @@ export class Attending {
       this.#sharing?.receive(this.known.view, frame.type === "class");
     }
     this.#announceControl(before);
+    const lost = lostCountdown(before, frame);
+    if (lost) this.#lab?.notify({ says: lost });
     if (!presents(this.known) && this.known.head.asks && !before.head.asks) closeLabDialogs();
     this.#refresh();
   }
@@ -387,12 +389,16 @@ export class Attending {
     lab.uiState.role = mayAct ? "control" : "watch";
     lab.uiState.inAssignment = {
       votes: this.follows && me.role === "learner" && !head.frozen && !head.ended && !head.voting?.closed,
+      showsLetters: this.follows && me.role === "learner",
       hasSlide: !this.alone && me.role !== "learner",
       follows: this.follows && head.follow_me,
       whyNot: this.#whyNot,
       begins: t("Waiting for {name} to press play.", { name: head.presenter }),
       splits: this.alone ? new Map() : this.#splits(splits),
-      vote: this.alone ? null : lessonVote(this.known, isPerBranch(asked), (path, body) => this.#ask(path, body)),
+      vote: this.alone || head.ended
+        ? null
+        : lessonVote(this.known, isPerBranch(asked), (path, body) => this.#ask(path, body)),
+      noteOn: teaches ? undefined : (question) => this.#place === "earlier" ? "" : noteOn(question, me, this.alone),
       goOn: teaches && !head.ended ? this.#actions.goOn : null,
       confirmJump: this.alone && !teaches ? confirmJump : undefined,
       parents: head.course ? courseCrumbs(head.course, teaches) : undefined,

@@ -1,6 +1,6 @@
 // Questions as following students see them, with their own answer in place of the presenter's. Pure functions.
 
-/** @import { Ballot } from "../../../generated/lecture_frames.js" */
+/** @import { Ballot, Me } from "../../../generated/lecture_frames.js" */
 /** @import { Question } from "../../../generated/frames.js" */
 
 import { isPerBranch } from "../../../views/question/registry.js";
@@ -27,6 +27,28 @@ export function asVoted(question, ballot) {
   if (right === null && ballot.choice !== null) return { ...mine, state: "locked", feedback: null };
   if (question.state === "open" || question.state === "locked") return { ...mine, state: "locked", feedback: null };
   return { ...mine, state: right ? "right" : "wrong", feedback };
+}
+
+/**
+ * Return why the answer on the screen earns nothing or can't be changed, or "" if it counts.
+ * @param {Question} question as it is shown
+ * @param {Me} me
+ * @param {boolean} isAlone
+ */
+export function noteOn({ id, state, chosen }, { ballots, counted }, isAlone) {
+  const ballot = ballots.find(({ question }) => question === id);
+  if (ballot?.is_graded === false && !ballot.is_void) return t("This question doesn't earn points.");
+  const first = counted[id] ?? (isAlone && state === "open" && !ballot?.is_void ? ballot : undefined);
+  const isJudged = state === "right" || state === "wrong";
+  if (first && (state === "open" || first.choice !== chosen || (isJudged && !first.right === (state === "right")))) {
+    if (first.choice === null) return t("You skipped this question earlier, so it doesn't earn points now.");
+    if (first.right === null) return t("You've already answered this question, and your first answer counts.");
+    return first.right
+      ? t("Your first answer to this question counts, and it was right.")
+      : t("Your first answer to this question counts, and it was wrong.");
+  }
+  const isBarred = ballot?.is_barred && !isAlone && !isJudged;
+  return isBarred ? t("You can't vote again, because exploring alone may have shown you the outcome.") : "";
 }
 
 /** Stores the room's questions and emits them again when the user's ballot changes. */

@@ -148,5 +148,7 @@ def test_a_lesson_asks_for_a_prediction_before_it_shows_the_bands(page, server, 
     strip.button("Check").click()
     expect(strip.bands).to_have_text(["The client is still waiting.", "The client gets OK, and x = 2 survives."])
     expect(strip.root).to_contain_text("from the nearest change")
+    label = strip.root.locator(".predicted > b").bounding_box()
+    assert label["y"] + label["height"] <= strip.handle.bounding_box()["y"]
     strip.button("Close").click()
     expect(page.locator(".figure-note")).to_have_count(2)

@@ -23,7 +23,7 @@ from app.teaching.grading.sources import GRADING
 from app.teaching.lectures.answers import counted_answers
 from app.teaching.lectures.asked import asked_questions
 from app.teaching.lectures.session import LectureSession
-from app.teaching.lectures.state import LectureState, Member, Poll, Private, Round, Vote
+from app.teaching.lectures.state import LectureState, Member, Private, Round, Vote
 from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Answered, Extras
 
@@ -116,7 +116,7 @@ def list_jobs(session: LectureSession, only: Container[str] | None) -> Iterator[
             continue
         yield from (Job("own", member, state.rounds[private.round], private) for private in member.rooms)
         for each in state.rounds:
-            if any(_ballot(poll, member) for poll in each.polls.values()):
+            if _ballots(state, member, each):
                 yield Job("followed", member, each)
 
 
@@ -126,8 +126,8 @@ def _entries(state: LectureState, job: Job, room: Room) -> list[OwnTrace]:
     if job.kind == "class":
         return [OwnTrace(room.branch, room.guide.extras(room.branch))]
     if job.private is None:
-        entries = _followed(job, room, room.guide, asked_questions(state, job.round.lesson or ""))
-        given = {poll.id: vote for poll in job.round.polls.values() if (vote := _ballot(poll, job.member))}
+        given = _ballots(state, job.member, job.round)
+        entries = _followed(state, job.round, given, room, room.guide)
     else:
         entries, given = entries_of_private_room(room, job.private), job.private.answers
     counted = counted_answers(state, job.member, job.round).items()
@@ -146,16 +146,18 @@ def _dated_after(entry: OwnTrace, earlier: Mapping[str, Vote]) -> OwnTrace:
     return replace(entry, extras=replace(entry.extras, answers=answers))
 
 
-def _followed(job: Job, room: Room, guide: Guide, graded: Container[tuple[str, str]]) -> list[OwnTrace]:
+def _followed(
+    state: LectureState, taught: Round, given: Mapping[str, Vote], room: Room, guide: Guide
+) -> list[OwnTrace]:
     """Return the presenter's active branch with a member's votes, and each other branch that decided one of them.
 
-    A vote that the presenter skipped has no verdict, so it is left out if another round has `graded` its question.
+    A vote that the presenter skipped has no verdict, so it is left out if another round has graded its question.
     """
-    polls = job.round.polls.values()
-    passed = {poll.id for poll in polls if poll.came_true is None and (job.round.scenario, poll.id) in graded}
+    polls, graded = taught.polls.values(), asked_questions(state, taught.lesson or "")
+    passed = {poll.id for poll in polls if poll.came_true is None and (taught.scenario, poll.id) in graded}
     ballots: dict[Branch, list[Answered]] = {room.branch: []}
     for poll in polls:
-        vote = _ballot(poll, job.member)
+        vote = given.get(poll.id)
         # A design from a private room is tested there.
         if vote is not None and not (vote.alone and guide.scenario.question(poll.id).is_per_branch):
             branch = _deciding_branch(room, guide, poll.id)
@@ -213,10 +215,19 @@ def _deciding_branch(room: Room, guide: Guide, question: str) -> Branch:
     return room.branch if is_shared else room.session.timeline.branches[decided.decided_on]
 
 
-def _ballot(poll: Poll, member: Member) -> Vote | None:
-    """Return a member's vote on a lesson question, unless it is a skip in a private room, which that room judges."""
-    vote = poll.votes.get(member.id) if not poll.own else None
-    return vote if vote is not None and (vote.choice is not None or not vote.alone) else None
+def _ballots(state: LectureState, member: Member, taught: Round) -> dict[str, Vote]:
+    """Return a member's votes on a round's lesson questions, except those that a private room judges.
+
+    It judges the skips made there, and the answers whose outcome it has reached.
+    """
+    rooms = [private for private in member.rooms if state.rounds[private.round] is taught]
+    decided = {question for private in rooms for question, vote in private.answers.items() if vote.is_decided}
+    return {
+        poll.id: vote
+        for poll in taught.polls.values()
+        if not poll.own and (vote := poll.votes.get(member.id)) is not None
+        if not vote.alone or (vote.choice is not None and poll.id not in decided)
+    }
 
 
 def _folder(member: Member, names: bool) -> str:

@@ -68,7 +68,7 @@ def test_archived_traces_are_signed_and_replay_identically(serve: Serve) -> None
     owner, _, _ = a_class(serve)
     files = archive_of(owner)
     traces = {name: text for name, text in files.items() if name.endswith(".trace.jsonl")}
-    assert len(traces) == 4
+    assert len(traces) == 3
     for text in traces.values():
         assert is_signed(text, owner.served.context.signer)
         assert verify(read_trace(text)).identical
@@ -105,7 +105,6 @@ def test_index_lists_private_rooms_and_followed_sessions(serve: Serve) -> None:
     assert set(entries) == {
         (names["Dr. Okafor"], "class"),
         (names["=Ben/.."], "own"),
-        (names["=Ben/.."], "followed"),
         (names["Ada"], "followed"),
     }
     own = entries[names["=Ben/.."], "own"]

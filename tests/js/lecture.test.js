@@ -69,6 +69,8 @@ const split = (split) => ({
   ...split,
 });
 
+const GRADED = { is_void: false, is_barred: false, is_graded: true };
+
 /** @returns {LectureDocument} */
 const course = () => ({
   head: {
@@ -228,7 +230,7 @@ Deno.test("a student who joined after a question closed has missed it, not skipp
       choice: null,
       right: null,
       feedback: null,
-      is_void: false,
+      ...GRADED,
     }).missed,
     undefined,
   );
@@ -236,13 +238,13 @@ Deno.test("a student who joined after a question closed has missed it, not skipp
 });
 
 Deno.test("a ballot locks the question for its voter while it stays open for others", () => {
-  const mine = asVoted(question, { question: "q", choice: "a", right: null, feedback: null, is_void: false });
+  const mine = asVoted(question, { question: "q", choice: "a", right: null, feedback: null, ...GRADED });
   assert.deepEqual([mine.state, mine.chosen, mine.again], ["locked", "a", false]);
 });
 
 Deno.test("a ballot is judged independently of the presenter's answer", () => {
   const judged = { ...question, state: /** @type {const} */ ("right"), chosen: "b", came_true: "b" };
-  const mine = asVoted(judged, { question: "q", choice: "a", right: false, feedback: "S2 refused.", is_void: false });
+  const mine = asVoted(judged, { question: "q", choice: "a", right: false, feedback: "S2 refused.", ...GRADED });
   assert.deepEqual([mine.state, mine.chosen, mine.feedback], ["wrong", "a", "S2 refused."]);
 });
 
@@ -252,12 +254,12 @@ Deno.test("a question is emitted again only when its ballot changes", () => {
   const ballots = new Ballots(({ state }) => void told.push(state));
   ballots.receive(question, []);
   ballots.refresh([]);
-  ballots.refresh([{ question: "q", choice: "a", right: null, feedback: null, is_void: false }]);
-  ballots.refresh([{ question: "q", choice: "a", right: null, feedback: null, is_void: false }]);
+  ballots.refresh([{ question: "q", choice: "a", right: null, feedback: null, ...GRADED }]);
+  ballots.refresh([{ question: "q", choice: "a", right: null, feedback: null, ...GRADED }]);
   assert.deepEqual(told, ["open", "locked"]);
   // After a reconnect, such as on a server restart, the question is emitted again.
   ballots.reset();
-  ballots.receive(question, [{ question: "q", choice: "a", right: null, feedback: null, is_void: false }]);
+  ballots.receive(question, [{ question: "q", choice: "a", right: null, feedback: null, ...GRADED }]);
   assert.deepEqual(told, ["open", "locked", "locked"]);
 });
 
@@ -403,7 +405,7 @@ Deno.test("initials have at most two letters, and numbers keep their digits", ()
 });
 
 Deno.test("a phone says when the answer that it shows isn't the graded one", () => {
-  const ballot = { question: "q", choice: "a", right: true, feedback: null, is_void: false };
+  const ballot = { question: "q", choice: "a", right: true, feedback: null, ...GRADED };
   const right = asVoted({ ...question, state: "right", came_true: "a" }, ballot);
   const me = { ...course().me, ballots: [ballot] };
   assert.equal(noteOn(right, { ...me, counted: { q: { choice: "a", right: true } } }, false), "");

@@ -20,6 +20,7 @@ const student = (name, more = {}) => ({
   step: 1,
   goals: {},
   answers: {},
+  counted: {},
   at: "",
   look: null,
   needs: [],

@@ -126,9 +126,8 @@ Deno.test("Continue goes through the core set before the other levels", () => {
   const withCore = { ...syllabus, core: [{ type: "a", level: 2 }, { type: "b", level: 2 }] };
   assert.deepEqual(chooseNext([], withCore), { type: "a", level: 2 });
   assert.deepEqual(chooseNext(tried("a", 3, "++++"), withCore), { type: "b", level: 2 });
-  // A scenario has posed a problem of another level.
-  assert.deepEqual(chooseNext(tried("b", 1, "+"), withCore), { type: "a", level: 2 });
-  assert.deepEqual(chooseNext([...tried("b", 2, "+"), ...tried("a", 1, "+")], withCore), { type: "b", level: 2 });
+  const posed = tried("b", 1, "+").map((each) => ({ ...each, posed: true }));
+  assert.deepEqual(chooseNext(posed, withCore), { type: "a", level: 2 });
   assert.equal(coreStanding(tried("a", 3, "++++"), withCore).done, 1);
   assert.deepEqual(chooseNext([...tried("a", 3, "++++"), ...tried("b", 2, "++++")], withCore), { type: "b", level: 3 });
 });

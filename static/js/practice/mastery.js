@@ -8,9 +8,10 @@
  */
 
 /**
- * A finished problem. `review` is the misconception that the problem was chosen to expose.
+ * A finished problem. `review` is the misconception that the problem was chosen to expose. A `posed` problem
+ * was part of a lesson, so the student didn't choose its level.
  * @typedef {{type: string, level: number, seed: number, version?: number, correct: boolean, misconception?: string,
- *   review?: string}} Attempt
+ *   review?: string, posed?: boolean}} Attempt
  */
 
 /** @typedef {{type: string, level: number, misconception?: string}} Choice what to practise next */
@@ -111,31 +112,16 @@ export function openMisconception(attempts, { type, level }) {
 }
 
 /**
- * @param {Syllabus} syllabus
- * @param {Choice} choice
- */
-const isInCore = ({ core = [] }, { type, level }) => core.some((each) => each.type === type && each.level === level);
-
-/**
- * @param {Attempt[]} attempts
- * @param {Syllabus} syllabus
- */
-function lastLevel(attempts, syllabus) {
-  const { done, total } = coreStanding(attempts, syllabus);
-  return attempts.findLast((each) => !each.review && (done === total || isInCore(syllabus, each)));
-}
-
-/**
  * Choose the most useful next problem: a review that is due, then the level in progress, then the core set, then the
  * easiest level that is not mastered, in the order of the course. Once everything is mastered, it is the hardest level
  * of the type that was practised longest ago.
  * @param {Attempt[]} attempts
  * @param {Syllabus} syllabus
- * @param {Choice} [current] the level in progress; by default that of the last problem that was not a review.
- *   Until the core set is mastered, only its levels are resumed, because scenarios pose problems of other levels too.
+ * @param {Choice} [current] the level in progress; by default that of the last problem that was neither a review
+ *   nor posed by a lesson
  * @returns {Choice}
  */
-export function chooseNext(attempts, syllabus, current = lastLevel(attempts, syllabus)) {
+export function chooseNext(attempts, syllabus, current = attempts.findLast(({ review, posed }) => !review && !posed)) {
   const review = dueReview(attempts, syllabus);
   if (review) return review;
   const open = syllabus.types.flatMap((type) => {
@@ -154,7 +140,9 @@ export function chooseNext(attempts, syllabus, current = lastLevel(attempts, syl
   const isStuck = inProgress && inProgress.recent.length >= MAX_FAILURES &&
     !inProgress.recent.slice(-MAX_FAILURES).includes(true);
   const easiest = open.toSorted((a, b) => Number(a.surpassed) - Number(b.surpassed) || a.level - b.level).at(0);
-  const inCore = open.find((each) => !each.surpassed && isInCore(syllabus, each));
+  const inCore = open.find((each) =>
+    !each.surpassed && syllabus.core?.some(({ type, level }) => type === each.type && level === each.level)
+  );
   const chosen = (isStuck && find(-1)) || inProgress || inCore || easiest;
   if (chosen) return { type: chosen.type, level: chosen.level };
   const lastPractised = (/** @type {ProblemType} */ { name }) => attempts.findLastIndex(({ type }) => type === name);

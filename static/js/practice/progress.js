@@ -2,7 +2,7 @@
 // A problem counts only if the server drew it for this browser, and only once: it is `open` from then until its last verdict, or its first hint.
 
 /** @import { Attempt } from "./mastery.js" */
-/** @typedef {{type: string, level: number, seed: number, version?: number, review?: string}} Drawn */
+/** @typedef {{type: string, level: number, seed: number, version?: number, review?: string, posed?: boolean}} Drawn */
 /** @typedef {{attempts: Attempt[], open: Drawn[]}} Practice */
 
 import { readText, writeJson } from "../page/storage.js";

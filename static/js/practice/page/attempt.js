@@ -22,6 +22,7 @@ import { readFromTab, saveInTab } from "../../page/tab_storage.js";
  * @property {string} type
  * @property {number} level
  * @property {string} [topic]
+ * @property {boolean} [isChosen] the student has chosen the level on the Practice page
  * @property {Address} [address] replaces the URL, on a page that has several problems
  * @property {(attempt: {isSaved: boolean, isIgnored: boolean, isHinted?: boolean}) => void} onOpen `isIgnored`: the
  *   problem is unanswered, but will not count. It is called again after a hint, with `isHinted`.
@@ -63,7 +64,7 @@ export async function restoreResults(answers, problem, judge) {
  * Fetch the problem that the URL asks for. A new one gets its seed in the URL, so that a reload returns to it.
  * @param {Options} options
  */
-async function fetchProblem({ type, level, topic, address = PAGE_ADDRESS }) {
+async function fetchProblem({ type, level, topic, isChosen, address = PAGE_ADDRESS }) {
   const query = new URLSearchParams(address.read());
   query.set("level", String(level));
   const review = query.get("misconception") ?? undefined;
@@ -82,7 +83,11 @@ async function fetchProblem({ type, level, topic, address = PAGE_ADDRESS }) {
   query.delete("misconception");
   query.set("seed", String(key.seed));
   address.write(String(query));
-  return { problem, key, isSaved: savePractice((saved) => withDrawn(saved, { ...key, review })) };
+  return {
+    problem,
+    key,
+    isSaved: savePractice((saved) => withDrawn(saved, { ...key, review, ...(!isChosen && { posed: true }) })),
+  };
 }
 
 /**

@@ -57,11 +57,7 @@ function nextLinks(key) {
   const last = attempts.at(-1);
   const isLast = last !== undefined && isSameProblem(last, key);
   const here = { type: type.name, level };
-  const next = chooseNext(
-    attempts,
-    syllabus,
-    isLast && last.review ? attempts.findLast(({ review }) => !review) : here,
-  );
+  const next = chooseNext(attempts, syllabus, isLast && last.review ? undefined : here);
   const isSame = next.type === here.type && next.level === here.level;
   const wasMastered = (/** @type {number} */ count) => levelProgress(attempts.slice(0, count), type, level).mastered;
   const justMastered = isLast && wasMastered(attempts.length) && !wasMastered(attempts.length - 1);
@@ -86,6 +82,7 @@ showMastery();
 listenToPractice(showMastery);
 await loadAttempt(container, {
   type: type.name,
+  isChosen: true,
   level,
   onOpen({ isSaved, isIgnored, isHinted }) {
     byId("note").textContent = !isSaved

@@ -195,7 +195,7 @@ class RandomLecture:
         return {each["question"] for each in self.owner.whole()["splits"] if each["came_true"] is not None}
 
 
-@pytest.mark.ci_sample("0", "1")
+@pytest.mark.ci_sample("0")
 @pytest.mark.parametrize("seed", range(30))
 def test_every_screen_agrees_with_the_grader_after_each_move(seed, serve, monkeypatch, tmp_path, capsys):
     lecture, moves = RandomLecture(serve, seed, spy_on_keys(monkeypatch)), []

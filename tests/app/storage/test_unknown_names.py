@@ -16,7 +16,7 @@ from app.storage.unknown_names import as_stored, declared_names, keep_unknown, r
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Staff
 from app.teaching.courses.grades import GradeStore
-from app.teaching.courses.record_fields import AssignmentNames, CourseSettings, StaffSettings
+from app.teaching.courses.record_fields import AssignmentNames, CourseSettings, StaffSettings, read_settings
 from app.teaching.homework.inbox import Inbox, SubmittedTrace
 from app.teaching.lti.connection import Connection, PlatformLink
 from app.teaching.lti.records import ConnectionFields, LinkFields
@@ -78,7 +78,9 @@ def test_every_released_name_is_declared_and_every_other_is_set_aside(tmp_path):
 )
 def test_the_names_of_a_change_are_attributes(fields, target):
     """The type checker does not see this, because a change is applied with `setattr`."""
-    assert declared_names(fields).keys() <= set(dir(target))
+    stored = dict.fromkeys(declared_names(fields), True)
+    applied = read_settings(stored) if fields is CourseSettings else stored
+    assert applied.keys() <= set(dir(target))
 
 
 @pytest.mark.parametrize(

@@ -29,7 +29,7 @@ STATES: Final[Mapping[State, QuestionState]] = {
 
 
 @dataclass(slots=True, frozen=True)
-class Replayed:
+class JudgedRun:
     """A trace's index in the file, its result under the version of its scenario that it fits, and its lesson step."""
 
     index: int
@@ -38,7 +38,7 @@ class Replayed:
     step: int
 
 
-def replay_trace(assignment: GradedLesson, index: int, trace: Trace) -> Replayed | None:
+def replay_trace(assignment: GradedLesson, index: int, trace: Trace) -> JudgedRun | None:
     """Judge a trace as the grader does. Return None if it belongs to no scenario of the assignment."""
     header = trace.header
     lesson, _, scenario = header.lesson.partition("/")
@@ -61,13 +61,13 @@ def replay_trace(assignment: GradedLesson, index: int, trace: Trace) -> Replayed
         answers=answers_of(assignment, version, replay, header),
         fingerprint=version.fingerprint,
     )
-    return Replayed(index, version, result, replay.progress.step)
+    return JudgedRun(index, version, result, replay.progress.step)
 
 
 def summarize_scenario(
     assignment: GradedLesson,
     shown: Scenario,
-    runs: Sequence[Replayed],
+    runs: Sequence[JudgedRun],
     attempts: Sequence[SavedAttempt],
     is_signed: bool,
 ) -> SavedScenario:

@@ -166,6 +166,12 @@ Deno.test("the recap keeps the lab's texts about the first answer, and the serve
   progress = withReview(progress, "a", "q0", { step: 0, feedback: "second" });
   const [missed] = missedQuestions(withResults(progress.scenarios.a, judged(["wrong"]), "r"));
   assert.deepEqual([missed.result, missed.feedback, missed.claim], ["wrong", "first", claim]);
+
+  const before = withResults(played(undefined), judged(["unanswered"]), "r");
+  const after = judged(["wrong"]);
+  Object.assign(after.questions.q0, { prompt: "The question", answer: "B" });
+  const { prompt, answer } = withResults(before, after, "r").questions.q0;
+  assert.deepEqual([prompt, answer], ["The question", "B"], "the step's title gives way");
 });
 
 Deno.test("what was done in a released version stays done, also after a replay", () => {

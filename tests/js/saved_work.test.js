@@ -71,10 +71,11 @@ Deno.test("work is unsaved until a file has it, and again after a new goal, answ
         () => updateRun("raft/election", "room", { met: ["leads"], key: "k" }),
         () => updateRun("raft/election", "room", { locked: { who: "S1" } }),
         () => addAttempts([{ scenario: "raft/election", key, answers: [], correct: false, at_s: 1 }]),
+        () => addAttempts([{ scenario: "raft/unplayed", key, answers: [], correct: true, at_s: 2 }]),
       ]
     ) {
       work();
-      markAsSaved("raft", new Set(["election"]));
+      markAsSaved("raft", new Set(["election", "unplayed"]));
       assert.equal(stateOfWork("raft"), "unsaved");
       markAsSaved("raft", new Set());
       updateRun("raft/election", "room", { traces: [`fetched again ${work}`] });
@@ -114,8 +115,10 @@ Deno.test("a file's notes have no room's key and no other lesson, and resume the
     play("raft/newer", 7, 6);
     play("raft/older", 1, 4);
     play("raft/opened", 0, 6);
+    saveProgress((progress) => (progress.scenarios["raft/newer"].basis = "1,0", progress));
     assert.ok(addNotes(notes));
     const { scenarios, read } = readProgress();
+    assert.equal(scenarios["raft/newer"].basis, undefined, "its results are computed again");
     assert.deepEqual(Object.values(scenarios).map(({ step, seat }) => [step, seat?.room]), [[7, "r6"], [3, "r5"], [
       3,
       "r5",

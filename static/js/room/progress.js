@@ -170,9 +170,10 @@ export function withResults(before, judged, room) {
   // Version 0.9.0 kept results without their runs. They stay until the learner has caught up with them.
   if (before && before.points > points && !before.missed_goals && !is_finished) return { ...before, problem };
   const questions = Object.entries(judged.questions).map(([id, counted]) => {
-    // The lab's texts are in the learner's language.
-    const own = counted.result !== "right" && before?.questions[id];
-    return [id, { ...counted, ...own, result: counted.result, lost: counted.lost }];
+    const own = counted.result === "right" ? undefined : before?.questions[id];
+    // The lab's texts about an outcome are in the learner's language. Earlier ones only name the step.
+    const texts = own?.answer || own?.feedback ? { ...counted, ...own } : { ...own, ...counted };
+    return [id, { ...texts, result: counted.result, lost: counted.lost }];
   });
   const seat = room === null || is_finished ? null : { room, key: "" };
   return {

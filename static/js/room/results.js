@@ -5,7 +5,7 @@
 import { ask, onRejection } from "../api/client.js";
 import { readProgress, saveProgress, withResults } from "./progress.js";
 import { readAttempts } from "./saved_attempts.js";
-import { collectTraces, headerOf, readRuns, scenariosWithRuns } from "./saved_work.js";
+import { collectTraces, headerOf, readRuns, scenariosWithWork } from "./saved_work.js";
 
 /** The basis of a scenario without runs and attempts. */
 const NO_WORK = "0";
@@ -35,8 +35,7 @@ export const isOutdated = (scenario) => basisOf(scenario) !== (readProgress().sc
 
 /** @param {string} lesson */
 async function refresh(lesson) {
-  const known = new Set([...scenariosWithRuns(lesson), ...readAttempts(lesson).map(({ scenario }) => scenario)]);
-  const bases = new Map([...known].filter(isOutdated).map((scenario) => [scenario, basisOf(scenario)]));
+  const bases = new Map(scenariosWithWork(lesson).filter(isOutdated).map((scenario) => [scenario, basisOf(scenario)]));
   if (bases.size === 0) return;
   const traces = [...(await collectTraces(lesson, undefined, [...bases.keys()])).values()].flat();
   const attempts = [...bases.keys()].flatMap(readAttempts);

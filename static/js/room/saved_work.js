@@ -7,6 +7,7 @@
 import { ApiError, ask } from "../api/client.js";
 import { readJson, readText, storedKeys, writeJson, writeText } from "../page/storage.js";
 import { readProgress, WORK_KEY } from "./progress.js";
+import { readAttempts } from "./saved_attempts.js";
 
 const VERSION = 1;
 const NAME_KEY = `${WORK_KEY}name`;
@@ -134,8 +135,15 @@ export async function collectTraces(lesson, current, only) {
  * Return a lesson's scenarios that have runs, as `lesson/scenario`.
  * @param {string} lesson
  */
-export const scenariosWithRuns = (lesson) =>
-  storedKeys(`${WORK_KEY}${lesson}/`).map((key) => key.slice(WORK_KEY.length));
+const scenariosWithRuns = (lesson) => storedKeys(`${WORK_KEY}${lesson}/`).map((key) => key.slice(WORK_KEY.length));
+
+/**
+ * Return a lesson's scenarios that have runs or attempts, as `lesson/scenario`.
+ * @param {string} lesson
+ */
+export const scenariosWithWork = (lesson) => [
+  ...new Set([...scenariosWithRuns(lesson), ...readAttempts(lesson).map(({ scenario }) => scenario)]),
+];
 
 /**
  * Return the trace from which a room's run can be resumed.

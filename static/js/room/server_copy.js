@@ -20,8 +20,8 @@ const unsentKeys = () => readJson(KEY)?.unsent ?? [];
 /** @param {string} key */
 const copyOf = (key) => withoutNames(key, readText(key));
 
-/** Return whether a server keeps a copy. It can't if the browser refuses its cookie, or if the work is too large. */
-export const hasServerCopy = () => !staticSite() && !readJson(KEY)?.isRefused;
+/** Return whether a server keeps a copy. It doesn't while it or the browser's cookie settings refuse one. */
+export const hasServerCopy = () => Boolean(readJson(KEY)) && !readJson(KEY).isRefused;
 
 /** Send the changed items, and then those that the server turns out to lack, as it does before it has set a cookie. */
 async function send(isRepeated = false) {
@@ -31,12 +31,13 @@ async function send(isRepeated = false) {
     const { keys } = await ask("PATCH", "/progress", { items });
     const lacking = workKeys().filter((key) => copyOf(key) !== null && !keys.includes(key));
     const changed = unsentKeys().filter((key) => items[key] !== copyOf(key));
-    const isRefused = isRepeated && keys.length === 0;
+    const isRefused = keys.length === 0 && lacking.length > 0 && (isRepeated || !hasServerCopy());
     writeJson(KEY, { unsent: [...new Set([...lacking, ...changed])], isRefused });
-    if (lacking.length > 0 && !isRepeated) await send(true);
+    if (lacking.length > 0 && !isRepeated && !isRefused) await send(true);
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
-    if (error.status === 413) writeJson(KEY, { unsent: unsentKeys(), isRefused: true });
+    // Leaving the page ends a request without a status too.
+    if (error.status > 0) writeJson(KEY, { unsent: unsentKeys(), isRefused: true });
   }
 }
 
@@ -75,7 +76,13 @@ export async function keepServerCopy() {
  * @throws {ApiError} and then deletes nothing
  */
 export async function forgetWork() {
-  if (!staticSite()) await sending.then(() => ask("DELETE", "/progress"));
-  clearWork();
-  if (!staticSite()) writeJson(KEY, { unsent: [] });
+  if (staticSite()) return clearWork();
+  // A change that was sent during the deletion would create the copy again.
+  const forgetting = sending.then(async () => {
+    await ask("DELETE", "/progress");
+    clearWork();
+    writeJson(KEY, { unsent: [] });
+  });
+  sending = forgetting.catch(() => {});
+  await forgetting;
 }

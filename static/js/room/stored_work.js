@@ -93,5 +93,10 @@ export function addNotes(text = "") {
   for (const [key, value] of [[PROGRESS_KEY, progress], [RULES_KEY, rules], [PRACTICE_KEY, practice]]) {
     if (isRecord(value)) addItem(key, JSON.stringify(value));
   }
+  // Merged results belong to no set of runs, so the server must compute them again.
+  saveProgress((saved) => {
+    for (const [id, taken] of Object.entries(saved.scenarios)) if (progress?.scenarios?.[id]) delete taken.basis;
+    return saved;
+  });
   return true;
 }

@@ -4,7 +4,7 @@ import { readJson, storageTrouble, writeJson } from "../page/storage.js";
 import { t } from "../words/translate.js";
 import { readProgress, WORK_KEY } from "./progress.js";
 import { readAttempts } from "./saved_attempts.js";
-import { readRuns, scenariosWithRuns } from "./saved_work.js";
+import { readRuns, scenariosWithWork } from "./saved_work.js";
 import { hasServerCopy } from "./server_copy.js";
 
 const KEY = `${WORK_KEY}saved`;
@@ -16,7 +16,7 @@ const KEY = `${WORK_KEY}saved`;
 function summarize(scenario) {
   const runs = Object.values(readRuns(scenario));
   const goals = new Set(runs.flatMap((run) => run.met ?? []));
-  const answers = new Set(runs.flatMap((run) => Object.keys(run.locked)));
+  const answers = new Set(runs.flatMap((run) => [...Object.keys(run.locked), ...run.shown]));
   const outcomes = new Set(runs.flatMap((run) => run.shown));
   return [goals.size, answers.size, outcomes.size, readAttempts(scenario).length].join();
 }
@@ -28,7 +28,7 @@ function summarize(scenario) {
 export function stateOfWork(lesson) {
   const hasWork = (/** @type {string} */ scenario) =>
     summarize(scenario) !== "0,0,0,0" || readProgress().scenarios[scenario]?.points > 0;
-  const [scenarios, saved] = [scenariosWithRuns(lesson).filter(hasWork), readJson(KEY)];
+  const [scenarios, saved] = [scenariosWithWork(lesson).filter(hasWork), readJson(KEY)];
   if (scenarios.length === 0) return "none";
   return scenarios.every((each) => saved?.[each] === summarize(each)) ? "saved" : "unsaved";
 }
@@ -39,7 +39,7 @@ export function stateOfWork(lesson) {
  * @param {Set<string>} omitted the IDs of the scenarios that the file leaves out
  */
 export function markAsSaved(lesson, omitted) {
-  const scenarios = scenariosWithRuns(lesson).filter((each) => !omitted.has(each.split("/")[1]));
+  const scenarios = scenariosWithWork(lesson).filter((each) => !omitted.has(each.split("/")[1]));
   writeJson(KEY, { ...readJson(KEY), ...Object.fromEntries(scenarios.map((each) => [each, summarize(each)])) });
 }
 

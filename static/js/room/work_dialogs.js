@@ -25,7 +25,7 @@ import {
   readBrowserId,
   readName,
   saveName,
-  scenariosWithRuns,
+  scenariosWithWork,
 } from "./saved_work.js";
 import { enter, NoRoom, openRoom } from "./session.js";
 import { addNotes, writeNotes } from "./stored_work.js";
@@ -178,6 +178,10 @@ export async function showSaveDialog(lesson, page, current) {
         ${work && html`<ul aria-label="${t("Scenarios in the file")}">${work.scenarios.map(choice)}</ul>`}
         ${work?.scenarios.some(({ points, possible }) => points < possible) &&
           html`<p><a href="${at(`/recap/${lesson}`)}">${t("See which points are missing")}</a></p>`}
+        ${chosen().length > 0 && !file &&
+          html`<p role="alert">${
+            t("A file needs at least one run. Play a step of this lesson, and the file will include these answers.")
+          }</p>`}
         ${lost > 0 &&
           html`<p role="alert">${
             t(
@@ -209,7 +213,8 @@ export async function showSaveDialog(lesson, page, current) {
   const dialog = showDialog("saved-work", content());
   await run(async () => {
     traces = await collectTraces(lesson, current);
-    if (traces.size > 0) work = await packWork([...traces.values()].flat(), { attempts: readAttempts(lesson) });
+    const attempts = readAttempts(lesson);
+    if (traces.size + attempts.length > 0) work = await packWork([...traces.values()].flat(), { attempts });
     lost = countLost(lesson, work?.scenarios ?? []);
   });
 }
@@ -236,7 +241,7 @@ export function saveFromLab(lab, seat) {
  */
 async function adopt({ name, traces, attempts, notes }, { lesson, scenarios }) {
   const isAllSaved = stateOfWork(lesson) !== "unsaved";
-  const earlier = scenariosWithRuns(lesson).map((scenario) => scenario.split("/")[1]);
+  const earlier = scenariosWithWork(lesson).map((scenario) => scenario.split("/")[1]);
   // Files without notes are from earlier versions, which put a run's best trace first.
   adoptTraces(addNotes(notes) ? traces : traces.toReversed());
   addAttempts(attempts);

@@ -164,16 +164,19 @@ class Guide:
     def last_action(self, branch: Branch) -> tuple[StepAction, Recorded] | None:
         """Return the action that a branch's last intervention has completed, with that intervention.
 
-        Return None if the action can't be playing any more, because the figure of its step has ended playback.
+        Return None if the figure of its step has ended the action, or if the learner has made the move without it.
         """
         progress, records = self._progress[branch.id], list(self._session.timeline.recorded(branch))
         latest = bisect_left(progress.began, records[-1].position) - 1 if records else -1
         # An action's first lines may have completed its step.
         for at in range(min(latest, len(self.scenario.steps) - 1), max(latest - 2, -1), -1):
-            own = (each for each in records if each.position > progress.began[at])
-            if act := last_action(self.scenario.steps[at], own, lambda position: self._leader_at(branch, position)):
-                is_ended = at in progress.figures and progress.figures[at].position > records[-1].position
-                return None if is_ended and act.for_us is None else (act, records[-1])
+            step, own = self.scenario.steps[at], (each for each in records if each.position > progress.began[at])
+            if act := last_action(step, own, lambda position: self._leader_at(branch, position)):
+                line, figure = records[-1], progress.figures.get(at)
+                is_ended = figure is not None and figure.position > line.position and act.for_us is None
+                # In a step with a figure, an action plays on immediately unless a question opens.
+                is_by_hand = step.figure is not None and branch.now_us == line.time_us and progress.held is None
+                return None if is_ended or is_by_hand else (act, line)
         return None
 
     def _leader_at(self, branch: Branch, position: int) -> str:

@@ -64,7 +64,7 @@ class Interrupter(Learner):
             pauses=True,
         )
         if moment := room.clock.moment:
-            room.clock.fast_forward(min(moment.time_us, room.branch.now_us + self.dice.choice([0, 1_000, 400_000])))
+            room.clock.fast_forward(min(moment.time_us, room.branch.now_us + self.dice.choice([1, 1_000, 400_000])))
         room.clock.hold("question" if self.progress.held else None, comes_back=True)
         if room.clock.moment is not None:
             other = await continue_elsewhere(self, self.settings)

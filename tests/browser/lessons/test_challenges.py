@@ -95,7 +95,7 @@ def test_a_scenario_is_done_after_its_question_and_its_challenge(page: Page, sho
     expect(entry).to_contain_text("Done, 2 min")
     page.get_by_role("link", name="Recap and missed questions").click()
     expect(page.locator("#summary")).to_contain_text("1 of 1 scenario done")
-    expect(missed).to_have_count(0)
+    expect(missed).to_contain_text("answered only after its outcome was shown · Missing points: 1")
 
 
 def test_a_wrong_answer_stays_in_view_and_the_recap_asks_again(page: Page, short_course: Server) -> None:

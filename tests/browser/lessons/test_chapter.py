@@ -50,6 +50,7 @@ def test_a_figure_in_view_is_drawn_and_plays_and_try_it_opens_its_moment(new_con
 
     page.goto(f"{server.url}/lab?chapter=the-raft-algorithm&figure=figure-log-repair-both")
     lab.lesson.get_by_role("link", name="Open in the lesson").click()
+    page.get_by_role("button", name="Skip anyway").click()
     expect(lab.lesson).to_contain_text("What's the first entry that S7 (f) will replace?")
     page.set_viewport_size({"width": 1280, "height": 720})
     expect(lab.lesson.get_by_role("group", name="Step 5 of 6")).to_be_visible()

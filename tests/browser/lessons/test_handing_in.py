@@ -147,6 +147,7 @@ def test_the_first_answer_survives_a_reload_starting_over_and_a_move_to_another_
 def test_a_file_from_the_middle_of_an_action_continues_into_the_lessons_run(new_context, server, tmp_path):
     page = new_context(1280, 720, reduced_motion="reduce").new_page()
     lab, reader = Lab(page).open(f"{server.url}/lab?lesson={LESSON}&scenario=the-runbook&step=4"), Reader(page, "0==")
+    page.get_by_role("button", name="Skip anyway").click()
     assert reader.next_input() == "action"
     reader.press("action")
     assert reader.next_input() == "answer"

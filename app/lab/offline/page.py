@@ -32,6 +32,10 @@ WITHOUT_LESSON: Final = {
     "views/lesson/panel.js": "export const createLessonPanel = null;",
     "views/question/registry.js": "export const kindOf = null;",
     "input/move_menus.js": "export const moveMenu = null;",
+    "room/acted.js": """
+        export const countDone = null; export const doneBefore = null;
+        export const precedes = null; export const withAct = null;
+    """,
 }
 """Replacements for the modules that are always imported, but only called for a lesson."""
 WITHOUT_ROOM: Final = {

@@ -225,6 +225,8 @@ class LectureSession(LiveLecture, Lecture):
                 self._note_vote(poll, member, given.choice)
 
     def _note_vote(self, poll: Poll, member: Member, choice: str | None, *, in_time: bool = False) -> None:
+        if self.state.ended:
+            return
         room = self.known_room(self.state.round.room)
         position = room.branch.last_position if room is not None else 0
         self.log.note(
@@ -267,10 +269,11 @@ class LectureSession(LiveLecture, Lecture):
                 raise RequestError("bad_answer", says, where="question", legal=held.id if held is not None else None)
             guide.check_answer(room.branch, frame.question, frame.choice)
             poll = self.state.round.polls[held.id]
-            if not poll.awaits(member.id) and role != "control":
-                says = Errors.question_not_open() if poll.closed else Errors.answered_already()
+            may_vote = poll.awaits(member.id) and not self.state.ended
+            if not may_vote and role != "control":
+                says = Errors.question_not_open() if poll.closed or self.state.ended else Errors.answered_already()
                 raise RequestError("bad_answer", says, where="question")
-            if poll.awaits(member.id):
+            if may_vote:
                 branch, position = room.branch.id, room.branch.last_position
                 await self.log.write(
                     VoteCast(member=member.id, question=held.id, choice=frame.choice, branch=branch, position=position)

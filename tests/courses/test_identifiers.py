@@ -18,11 +18,11 @@ WAYS = ["course", "copy", "lecture", "homework"]
 
 
 class Door:
-    """A course, a lecture or homework that was created with the defaults."""
+    """A course, a lecture or homework that was created with the defaults. The last two take other `settings`."""
 
-    def __init__(self, served, way, roster):
+    def __init__(self, served, way, roster, **settings):
         self.served, admin = served, instructor(served)
-        place = {"title": "Week 3", "lesson": LESSON, "students": roster}
+        place = {"title": "Week 3", "lesson": LESSON, "students": roster, **settings}
         if way in ("course", "copy"):
             path = "/api/courses" if way == "course" else f"{Term.create(served, admin).path}/copy"
             self.term = Term(served, admin.ask("POST", path, {**COURSE, "roster": roster}, 201)["id"], admin, admin)
@@ -44,6 +44,9 @@ class Door:
     def join(self, typed, **more):
         path, field, body = self._join
         return person(self.served).client.post(path, json={**body, field: typed, **more})
+
+    def drop(self, label):
+        self.term.owner.ask("PATCH", f"{self.term.path}/students/{self.term.rows()[label]['id']}", {"dropped": True})
 
     def joined(self):
         return [label for label, row in self.term.rows().items() if row["joined"]]
@@ -124,3 +127,28 @@ def test_a_dropped_student_is_told_and_cannot_take_the_place_of_a_namesake(serve
     assert fresh.client.post(f"{term.path}/me", json={"identity": "Wei Wang"}).is_client_error
     assert not term.rows()["Wei Wang (S3)"]["joined"]
     assert next(note for note in term.export("csv")[1] if "dropped" in note).endswith("Wei Wang (S4)")
+
+
+@pytest.mark.parametrize("has_joined", [False, True])
+@pytest.mark.parametrize(("way", "picked"), [("lecture", {"picked": True}), ("homework", {})])
+def test_a_dropped_student_cannot_take_the_place_of_a_namesake_without_a_course(serve, way, picked, has_joined):
+    door = Door(serve(), way, ROSTER, asks="name")
+    if has_joined:
+        assert door.join("Wei Wang (S4)", **picked).status_code == 201
+    door.drop("Wei Wang (S4)")
+    assert door.join("Wei Wang", **picked).json()["code"] == "namesake"
+    assert door.join("Wei Wang (S4)", **picked).json()["says"].startswith("You're no longer on the roster")
+    # A guest with that name isn't matched with the remaining student either.
+    assert door.join("Wei Wang", sure=True).status_code == 201
+    assert "Wei Wang (S3)" not in door.joined()
+    assert door.join("Wei Wang (S3)", **picked).status_code == 201
+    assert "Wei Wang (S3)" in door.joined()
+
+
+@pytest.mark.parametrize("way", ["lecture", "homework"])
+def test_a_dropped_student_who_enters_their_id_is_told_without_a_course(serve, way):
+    door = Door(serve(), way, ROSTER)
+    door.drop("Ada Lovelace")
+    for sure in (False, True):
+        assert door.join("S1", sure=sure).json()["says"].startswith("You're no longer on the roster")
+    assert door.joined() == []

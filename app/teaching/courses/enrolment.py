@@ -16,7 +16,7 @@ from app.teaching.courses.course import Course, Student
 from app.teaching.courses.record_fields import LinkedStudentFields, StudentFields
 from app.teaching.courses.records import RosterUpdated, StudentAdded, StudentEdited, StudentJoined, StudentReleased
 from app.teaching.courses.texts import CourseErrors
-from app.teaching.roster.entries import Field, RosterEntry, field_of
+from app.teaching.roster.entries import Field, RosterEntry
 from app.teaching.roster.names import read_identity
 from app.teaching.roster.upload import MAX_ENTRIES
 from app.teaching.roster_files.people import Person, match, match_strictly, merged, plain
@@ -146,7 +146,7 @@ async def identify(
             await mark_joined(course, student)
             return student
         accepts = course.accepts
-        if not user and any(each.dropped and _is_typed(course, each, identity) for each in course.students.values()):
+        if not user and course.roster.is_dropped(identity, None if course.asks == "identifier" else course.asks):
             raise RequestError("not_on_roster", CourseErrors.dropped(), where="identity", status=403)
         if accepts == ["name"] and not user and not (sure and course.self_enrol):
             course.roster.check_namesake(identity)
@@ -240,13 +240,6 @@ async def _edit(course: Course, student: Student, by: str) -> None:
 def _pick(course: Course, typed: str) -> RosterEntry | None:
     roster = course.roster
     return roster.pick_by_identifier(typed) if course.needs_identifier else roster.pick(typed, *course.accepts)
-
-
-def _is_typed(course: Course, student: Student, typed: str) -> bool:
-    """Return whether a visitor has entered the value that identifies a student."""
-    return plain(student.value(field_of(student.person) if course.asks == "identifier" else course.asks)) == plain(
-        typed
-    )
 
 
 def _typed_person(identity: str, accepts: Sequence[Field]) -> Person:

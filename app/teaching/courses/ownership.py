@@ -80,8 +80,9 @@ class Ownership:
                 each for each in students if members and (each.id in members or self.roster.by_account(each.id))
             ]
         self.roster.set_students(
-            {each.id: each.person for each in students if each.listed and not each.dropped},
+            {each.id: each.person for each in students if each.listed},
             {member: student for student, own in members.items() for member in own if member not in without},
+            dropped={each.id for each in students if each.dropped},
         )
 
     def asks_deletion(self, member: str) -> bool:

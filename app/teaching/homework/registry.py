@@ -173,6 +173,7 @@ def _choose_identity(
     entry = roster.pick_by_identifier(typed) if state.identifiers else roster.pick(typed, state.asks)
     if entry is None:
         identity = read_identity(typed)
+        roster.check_dropped(identity, None if state.identifiers else state.asks)
         if state.identifiers and sure:
             roster.check_unlisted(identity)
         elif state.asks == "name" and not (sure or state.identifiers):

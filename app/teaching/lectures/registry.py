@@ -278,6 +278,8 @@ def _choose_entry(state: LectureState, typed: str, role: Role, *, picked: bool, 
     roster = state.roster
     if not (state.identifiers and state.admits_by_name):
         entry = roster.pick(typed, "name") if picked else None
+        if entry is None and role == "learner":
+            roster.check_dropped(typed, "name")
         if picked and entry is None:
             roster.check_namesake(typed)
         return entry
@@ -285,6 +287,7 @@ def _choose_entry(state: LectureState, typed: str, role: Role, *, picked: bool, 
     if entry is not None and entry.id in roster.matching.holders:
         raise RequestError("identity_taken", Errors.identity_taken(printable(typed)), where="name", status=409)
     if entry is None:
+        roster.check_dropped(typed, None)
         if role == "learner" and not sure:
             raise RequestError("not_listed", Errors.not_on_list(read_name(typed)), where="name", status=409)
         roster.check_unlisted(read_name(typed))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Final, Literal, get_args
@@ -102,10 +102,11 @@ class Matching:
 
 
 class _Index:
-    """Lookup tables for the listed entries, each built on first use."""
+    """Lookup tables for the listed entries, each built on first use. In `people`, the `dropped` ones follow them."""
 
-    def __init__(self, entries: Sequence[RosterEntry]) -> None:
+    def __init__(self, entries: Sequence[RosterEntry], dropped: Sequence[RosterEntry] = ()) -> None:
         self.entries = entries
+        self.dropped = dropped
 
     @cached_property
     def by_value(self) -> dict[tuple[Field, str], RosterEntry]:
@@ -121,7 +122,7 @@ class _Index:
 
     @cached_property
     def people(self) -> PersonIndex:
-        return PersonIndex([entry.person for entry in self.entries])
+        return PersonIndex([entry.person for entry in (*self.entries, *self.dropped)])
 
 
 class Roster:
@@ -143,9 +144,7 @@ class Roster:
         self._by_account: dict[str, RosterMember] = {}
         self._links: Mapping[str, str] = {}
         self._matching: Matching | None = None
-        self._list([entry for entry in self.entries.values() if not entry.dropped])
-        # A dropped student still makes a name ambiguous, or they could pick their namesake's entry.
-        _label(list(self.entries.values()))
+        self._index_entries()
 
     # Entries
 
@@ -173,11 +172,14 @@ class Roster:
         self._list([found.get(person) or self._create(person) for person in people])
         self.stored_ids = {key_of(entry.person): entry.id for entry in self.listed}
 
-    def set_students(self, students: Mapping[str, Person], links: Mapping[str, str]) -> None:
-        """Take a course's roster, by student ID, and the student ID that it has stored for each member."""
-        if list(students.items()) != [(entry.id, entry.person) for entry in self.listed]:
-            self.entries = {identity: RosterEntry(identity, person) for identity, person in students.items()}
-            self._list(list(self.entries.values()))
+    def set_students(
+        self, students: Mapping[str, Person], links: Mapping[str, str], dropped: Container[str] = ()
+    ) -> None:
+        """Take a course's roster by student ID, each member's stored student ID, and the IDs of `dropped` students."""
+        wanted = [(identity, person, identity in dropped) for identity, person in students.items()]
+        if wanted != [(entry.id, entry.person, entry.dropped) for entry in self.entries.values()]:
+            self.entries = {identity: RosterEntry(identity, person, dropped=gone) for identity, person, gone in wanted}
+            self._index_entries()
         if links != self._links:
             self._links, self._matching = links, None
 
@@ -193,6 +195,16 @@ class Roster:
         """
         found = [entry for by in FIELDS if (entry := self.pick(typed, by)) and field_of(entry.person) == by]
         return found[0] if len(found) == 1 else None
+
+    def is_dropped(self, typed: str, by: Field | None) -> bool:
+        """Return whether a dropped student has the typed value in a field, or with None as their best identifier."""
+        wanted = _normalize(typed)
+        return any(_normalize(each.value(by or field_of(each.person))) == wanted for each in self._index.dropped)
+
+    def check_dropped(self, typed: str, by: Field | None) -> None:
+        """Raise RequestError if the typed value `is_dropped`."""
+        if self.is_dropped(typed, by):
+            raise RequestError("not_on_roster", RosterErrors.dropped(), where="identity", status=403)
 
     def check_unlisted(self, typed: str) -> None:
         """Raise RequestError if somebody who joins under this name would be matched with an entry."""
@@ -217,7 +229,14 @@ class Roster:
         self.entries[entry.id] = entry
         return entry
 
-    def _list(self, listed: Sequence[RosterEntry]) -> None:
+    def _index_entries(self) -> None:
+        """Index and label a course's entries."""
+        entries = list(self.entries.values())
+        self._list([each for each in entries if not each.dropped], [each for each in entries if each.dropped])
+        # A dropped student still makes a name ambiguous, or they could pick their namesake's entry.
+        _label(entries)
+
+    def _list(self, listed: Sequence[RosterEntry], dropped: Sequence[RosterEntry] = ()) -> None:
         for entry in self.listed:
             entry.dropped = True
         _label(listed)
@@ -225,7 +244,7 @@ class Roster:
             entry.dropped = False
             # Earlier keys stay, so that links survive when the list gains or changes identifiers.
             self._by_key[key_of(entry.person)] = entry
-        self._index, self._matching = _Index(listed), None
+        self._index, self._matching = _Index(listed, dropped), None
 
     # Members
 
@@ -296,10 +315,11 @@ class Roster:
         others = [member for member in members if member.id not in entries]
         if others and self.listed:
             for at, known in self._index.people.match([member.person for member in others]).items():
-                entries[others[at].id] = self.listed[known]
+                if known < len(self.listed):
+                    entries[others[at].id] = self.listed[known]
         # A stored link outlasts later changes of names and identifiers.
-        linked = ((member.id, self._links.get(member.id, member.account)) for member in members)
-        entries |= {member: self.entries[student] for member, student in linked if student in self.entries}
+        linked = ((member.id, self.entries.get(self._links.get(member.id, member.account))) for member in members)
+        entries |= {member: entry for member, entry in linked if entry is not None and not entry.dropped}
         # Without a roster, the instructor links a member who enrolled twice to the other member.
         enrolled = {} if self.listed else {key_of(member.person): member.person for member in members}
         matching, first = Matching(entries=entries), dict[str, str]()

@@ -23,6 +23,7 @@ class RosterErrors(Texts):
         "You can't join under this name. If it's yours, enter the student ID, login or email address that your "
         "instructor has for you."
     )
+    dropped = Text("You're no longer on the roster. If that's a mistake, ask your instructor.")
     too_many_joins = Text("Too many names were chosen or released from your network. Wait a moment and try again.")
     name_is_graded = Text("Work was already graded under this name. Ask your instructor to correct the name.")
     stale_preview = Text("The course roster has changed since this preview. Check it again.")

@@ -221,13 +221,21 @@ def _ballots(state: LectureState, member: Member, taught: Round) -> dict[str, Vo
     It judges the skips made there, and the answers whose outcome it has reached.
     """
     rooms = [private for private in member.rooms if state.rounds[private.round] is taught]
-    decided = {question for private in rooms for question, vote in private.answers.items() if vote.is_decided}
     return {
         poll.id: vote
         for poll in taught.polls.values()
         if not poll.own and (vote := poll.votes.get(member.id)) is not None
-        if not vote.alone or (vote.choice is not None and poll.id not in decided)
+        if not vote.alone or (vote.choice is not None and not _is_judged_privately(rooms, poll.id, vote))
     }
+
+
+def _is_judged_privately(rooms: Sequence[Private], question: str, vote: Vote) -> bool:
+    """Return whether a private room has decided an answer that counts instead of the vote."""
+    answers = sorted((each.answers[question] for each in rooms if question in each.answers), key=lambda a: a.order)
+    if vote.is_decided:
+        # Later answers don't replace it. Earlier versions recorded a vote before the answer that it was copied from.
+        answers = answers[:1] + [each for each in answers[1:] if each.order < vote.order]
+    return any(each.is_decided for each in answers)
 
 
 def _folder(member: Member, names: bool) -> str:

@@ -248,3 +248,20 @@ def test_second_vote_does_not_wait_for_a_student_who_has_explored(serve):
     owner.ask("POST", f"{owner.path}/vote/again", {"question": QUESTION})
     assert ada.whole()["me"]["ballots"][0]["is_barred"]
     assert [(each["answered"], each["of"]) for each in owner.whole()["splits"]] == [(0, 1)]
+
+
+def test_second_private_room_does_not_replace_a_counted_vote(serve):
+    owner = presenter(serve())
+    ada = student(owner, "Ada")
+    ask_class(owner.enter())
+    first, second = ada.explore(), ada.explore(anew=True)
+    vote(ada.enter(first), "asks")
+    show_outcome(owner)
+    assert scores(owner) == {"Ada": (0, 1)}
+    line = ada.enter(second)
+    vote(line, "stands")
+    act(line, "timeout S4")
+    (member,) = owner.served.context.lectures.find(owner.course["class"]).state.students
+    assert member.own.answers[QUESTION].right
+    assert verdict(row_of(owner, ada)["counted"][QUESTION]) == "wrong"
+    assert scores(owner) == {"Ada": (0, 1)}

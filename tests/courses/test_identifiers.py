@@ -152,3 +152,22 @@ def test_a_dropped_student_who_enters_their_id_is_told_without_a_course(serve, w
     for sure in (False, True):
         assert door.join("S1", sure=sure).json()["says"].startswith("You're no longer on the roster")
     assert door.joined() == []
+
+
+@pytest.mark.parametrize("way", ["course", "lecture", "homework"])
+def test_one_student_with_an_email_address_leaves_the_others_entering_their_names(serve, way):
+    door = Door(serve(), way, "Name\nAda Lovelace\nBen Stone\n")
+    door.term.owner.ask("POST", f"{door.term.path}/students", {"name": "Cy Young", "email": "cy@example.edu"}, 201)
+    assert door.look() == (["name", "email"], [])
+    assert door.join("Cy Young").json()["code"] == "identifier_needed"
+    assert all(door.join(typed).status_code == 201 for typed in ("Ada Lovelace", "cy@example.edu"))
+    assert door.joined() == ["Ada Lovelace", "Cy Young"]
+
+
+@pytest.mark.parametrize("way", ["course", "lecture", "homework"])
+def test_namesakes_without_identifiers_are_told_to_add_their_number(serve, way):
+    door, roster = Door(serve(), way, ""), "Name,Email\nWei Wang,\nWei Wang,\nCy Young,cy@example.edu\n"
+    door.term.owner.ask("PUT", f"{door.term.path}/roster", {"text": roster})
+    assert door.join("wei wang").json()["says"].endswith("after your name, as in “Wei Wang (1)”.")
+    assert door.join("Wei Wang (2)").status_code == 201
+    assert door.joined() == ["Wei Wang (2)"]

@@ -148,6 +148,8 @@ async def identify(
         accepts = course.accepts
         if not user and course.roster.is_dropped(identity, None if course.asks == "identifier" else course.asks):
             raise RequestError("not_on_roster", CourseErrors.dropped(), where="identity", status=403)
+        if course.needs_identifier and not user:
+            course.roster.check_ambiguous(identity, accepts)
         if accepts == ["name"] and not user and not (sure and course.self_enrol):
             course.roster.check_namesake(identity)
         person = Person(identity, login=user) if user else _typed_person(identity, accepts)

@@ -174,9 +174,11 @@ def _choose_identity(
     if entry is None:
         identity = read_identity(typed)
         roster.check_dropped(identity, None if state.identifiers else state.asks)
-        if state.identifiers and sure:
-            roster.check_unlisted(identity)
-        elif state.asks == "name" and not (sure or state.identifiers):
+        if state.identifiers:
+            roster.check_ambiguous(identity, state.identifiers)
+            if sure:
+                roster.check_unlisted(identity)
+        elif state.asks == "name" and not sure:
             roster.check_namesake(identity)
     else:
         # The student sees their identity, so it has no identifier other than the one that they entered.

@@ -288,6 +288,7 @@ def _choose_entry(state: LectureState, typed: str, role: Role, *, picked: bool, 
         raise RequestError("identity_taken", Errors.identity_taken(printable(typed)), where="name", status=409)
     if entry is None:
         roster.check_dropped(typed, None)
+        roster.check_ambiguous(typed, state.identifiers)
         if role == "learner" and not sure:
             raise RequestError("not_listed", Errors.not_on_list(read_name(typed)), where="name", status=409)
         roster.check_unlisted(read_name(typed))

@@ -36,9 +36,15 @@ def field_of(person: Person) -> Field:
 
 
 def accepted_fields(people: Iterable[Person]) -> list[Field]:
-    """Return the kinds of value that people enter if each is asked for their best identifier, the best first."""
-    used = set(map(field_of, people))
-    return [by for by in PROOFS if by in used] + (["name"] if "name" in used or not used else [])
+    """Return the kinds of value that people enter if each is asked for their best identifier.
+
+    A form asks for the first kind. That is the name if at least half have no identifier, or else the best identifier.
+    """
+    used = Counter(map(field_of, people))
+    identifiers = [by for by in PROOFS if by in used]
+    if 2 * used["name"] >= used.total():
+        return ["name", *identifiers]
+    return [*identifiers, "name"] if used["name"] else identifiers
 
 
 @dataclass(slots=True)
@@ -205,6 +211,17 @@ class Roster:
         """Raise RequestError if the typed value `is_dropped`."""
         if self.is_dropped(typed, by):
             raise RequestError("not_on_roster", RosterErrors.dropped(), where="identity", status=403)
+
+    def check_ambiguous(self, typed: str, accepts: Sequence[Field]) -> None:
+        """Raise RequestError if a name that `pick_by_identifier` does not know needs a number or an identifier."""
+        wanted = _normalize(typed)
+        named = [entry for entry in self.listed if _normalize(entry.person.name) == wanted]
+        if entry := next((each for each in named if each.public_label != each.person.name), None):
+            says = RosterErrors.namesake_number(name=entry.person.name, example=entry.public_label)
+            raise RequestError("identifier_needed", says, where="identity", status=409)
+        # Unless the form has asked for a name, the response must not reveal whose name is on the roster.
+        if named and accepts[0] == "name":
+            raise RequestError("identifier_needed", RosterErrors.identifier_needed(), where="identity", status=409)
 
     def check_unlisted(self, typed: str) -> None:
         """Raise RequestError if somebody who joins under this name would be matched with an entry."""

@@ -18,6 +18,10 @@ class RosterErrors(Texts):
     namesake_id = Text("Several students are named {name}. Enter your student ID too.")
     namesake_login = Text("Several students are named {name}. Enter your login too.")
     namesake_email = Text("Several students are named {name}. Enter your email address too.")
+    namesake_number = Text(
+        "Several students are named {name}. Ask your instructor for your number and enter it after your name, as in "
+        "“{example}”."
+    )
     wrong_identifier = Text("The list has no {name} with “{value}”. Check it for typos, or ask your instructor.")
     identifier_needed = Text(
         "You can't join under this name. If it's yours, enter the student ID, login or email address that your "

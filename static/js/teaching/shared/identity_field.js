@@ -9,7 +9,7 @@ import { control, field } from "./fields.js";
 
 /**
  * @typedef {object} Asked
- * @property {Kind[]} accepts the kinds of value that students enter, the best first
+ * @property {Kind[]} accepts the kinds of value that students enter; the label names the first
  * @property {string} says
  * @property {string[]} names the unclaimed names on the roster; empty for a text field
  */
@@ -27,6 +27,12 @@ const FALLBACKS = {
   email: t("If the roster doesn't have that, enter your email address."),
   name: t("If the roster has only your name, enter your name."),
 };
+const REPLACEMENTS = {
+  id: t("If the roster has your student ID, enter that instead."),
+  login: t("If the roster has your login, enter that instead."),
+  email: t("If the roster has your email address, enter that instead."),
+  name: "",
+};
 const EMAIL = { type: "email", autocomplete: "email", maxlength: 100 };
 const IDENTIFIER = { autocomplete: "off", autocapitalize: "none", maxlength: 100 };
 
@@ -36,11 +42,12 @@ const IDENTIFIER = { autocomplete: "off", autocapitalize: "none", maxlength: 100
  * @param {Asked} asked
  */
 export function createIdentityField({ accepts: [kind, ...others], says, names }) {
+  const isOnlyKind = others.length === 0;
   const [label, attributes] = [
     LABELS[kind],
-    kind === "name" ? {} : kind === "email" && others.length === 0 ? EMAIL : IDENTIFIER,
+    isOnlyKind && kind === "name" ? {} : isOnlyKind && kind === "email" ? EMAIL : IDENTIFIER,
   ];
-  const hint = [...others.map((each) => FALLBACKS[each]), says].join(" ");
+  const hint = [...others.map((each) => (kind === "name" ? REPLACEMENTS : FALLBACKS)[each]), says].join(" ");
   const node = mount(html`<div class="who-fields"></div>`);
   const state = { picked: names.length > 0 ? "" : UNLISTED, typed: "", proof: "" };
   /** The server's request to one of several namesakes, once it has made one. */

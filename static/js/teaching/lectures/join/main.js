@@ -20,7 +20,7 @@ let who = null;
 function askWho({ accepts, names }) {
   who?.node.remove();
   const typed = /** @type {HTMLElement} */ (input("name").closest(".field"));
-  typed.hidden = names.length > 0 || accepts[0] !== "name";
+  typed.hidden = names.length > 0 || accepts.length > 1 || accepts[0] !== "name";
   who = typed.hidden
     ? createIdentityField({
       accepts,

@@ -171,3 +171,9 @@ def test_namesakes_without_identifiers_are_told_to_add_their_number(serve, way):
     assert door.join("wei wang").json()["says"].endswith("after your name, as in “Wei Wang (1)”.")
     assert door.join("Wei Wang (2)").status_code == 201
     assert door.joined() == ["Wei Wang (2)"]
+
+
+def test_a_student_on_a_second_device_is_told_how_to_rejoin_a_lecture(serve):
+    door = Door(serve(), "lecture", ROSTER)
+    assert door.join("S1").status_code == 201
+    assert door.join("S1").json()["says"].endswith("ask your instructor for a link to rejoin.")

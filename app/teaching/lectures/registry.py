@@ -32,6 +32,7 @@ from app.teaching.roster.names import (
     read_name,
     read_title,
 )
+from app.teaching.roster.texts import RosterErrors
 from app.teaching.roster_files.people import Person
 from app.teaching.sessions.records import MemberIdentified, person_fields
 from app.teaching.sessions.registry import Registry
@@ -285,7 +286,7 @@ def _choose_entry(state: LectureState, typed: str, role: Role, *, picked: bool, 
         return entry
     entry = roster.pick_by_identifier(typed)
     if entry is not None and entry.id in roster.matching.holders:
-        raise RequestError("identity_taken", Errors.identity_taken(printable(typed)), where="name", status=409)
+        raise RequestError("identity_taken", RosterErrors.joined_already(printable(typed)), where="name", status=409)
     if entry is None:
         roster.check_dropped(typed, None)
         roster.check_ambiguous(typed, state.identifiers)

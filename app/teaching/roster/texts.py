@@ -28,6 +28,9 @@ class RosterErrors(Texts):
         "instructor has for you."
     )
     dropped = Text("You're no longer on the roster. If that's a mistake, ask your instructor.")
+    joined_already = Text(
+        "Someone has already joined as {identity}. If that was you, ask your instructor for a link to rejoin."
+    )
     too_many_joins = Text("Too many names were chosen or released from your network. Wait a moment and try again.")
     name_is_graded = Text("Work was already graded under this name. Ask your instructor to correct the name.")
     stale_preview = Text("The course roster has changed since this preview. Check it again.")

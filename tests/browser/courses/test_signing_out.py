@@ -1,5 +1,6 @@
 """Signing out takes a user's work off every tab of a shared browser."""
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.app.conftest import make_settings, serve  # noqa: F401 - fixtures
@@ -30,6 +31,30 @@ def test_a_dropped_student_is_told_and_signing_out_closes_their_homework(page, w
     expect(page.get_by_text("You're no longer in this course.")).to_be_visible()
     sign_out(page)
     expect(page.get_by_label("Your student ID")).to_be_visible()
+    ignore_refusals(watch)
+
+
+@pytest.mark.parametrize("downloads", [False, True])
+def test_a_dropped_student_keeps_their_code_after_signing_out(page, watch, serve, downloads):  # noqa: F811
+    term = Term.create(serve(), asks="identifier")
+    ada = term.join("S1")
+    open_as(page, term, ada, "/me")
+    expect(page.get_by_text("You are Ada Lovelace.")).to_be_visible()
+    page.evaluate("localStorage.setItem('orbital-raft.own-raft', '# by Ada')")
+    term.owner.ask("PATCH", f"{term.path}/students/{ada.id}", {"dropped": True})
+    page.reload()
+    if downloads:
+        with page.expect_download() as download:
+            page.get_by_role("button", name="Download my code").click()
+        assert download.value.path().read_text() == "# by Ada"
+    page.get_by_role("button", name="Sign out").click()
+    dialog = page.get_by_role("dialog")
+    expect(dialog).to_contain_text("will be hidden" if downloads else "stays visible")
+    expect(dialog).not_to_contain_text("personal link")
+    dialog.get_by_role("button", name="Sign out").click()
+    expect(page.get_by_label("Your student ID")).to_be_visible()
+    shown_copy = page.evaluate("JSON.parse(localStorage.getItem('orbital-raft.code-owners')).current")
+    assert shown_copy == (1 if downloads else 0)
     ignore_refusals(watch)
 
 

@@ -60,7 +60,7 @@ export function identityLine(page, reload) {
   `;
 }
 
-export function signOutButton() {
+function signOutButton() {
   const wayBack = t(
     "Your work is kept. To come back, you need your personal link from “Continue on another device”, or a new one from your instructor.",
   );

@@ -6,7 +6,7 @@ import { html } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
 import { emptyPage, muted } from "../../shared/templates.js";
 import { api } from "../page.js";
-import { signOutButton } from "./account.js";
+import { droppedPage } from "./dropped.js";
 import { identityForm } from "../../shared/identity_form.js";
 
 /**
@@ -14,10 +14,7 @@ import { identityForm } from "../../shared/identity_form.js";
  * @param {() => Promise<void>} onIdentified
  */
 export function identifyForm({ title, accepts, names, self_enrol, sign_on, user, platform, dropped }, onIdentified) {
-  if (dropped) {
-    const says = t("You're no longer in this course. If that's a mistake, ask your instructor.");
-    return emptyPage(title, says, !user && signOutButton());
-  }
+  if (dropped) return droppedPage(title, !user);
   if (platform || (sign_on && !(user && self_enrol))) {
     return emptyPage(
       title,

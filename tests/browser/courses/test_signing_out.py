@@ -25,6 +25,8 @@ def test_a_dropped_student_is_told_and_signing_out_closes_their_homework(page, w
     sign_out(page)
     expect(page.get_by_label("Your student ID")).to_be_visible()
     expect(lab.page.locator(".node")).to_have_count(0)
+    # The next sign-out would reload this tab, whose refused request could be logged after the test.
+    lab.page.close()
 
     term.owner.ask("PATCH", f"{term.path}/students/{ada.id}", {"dropped": True})
     open_as(page, term, ada, "/me")

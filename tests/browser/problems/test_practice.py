@@ -132,6 +132,7 @@ def test_drawn_problems_count_once_and_lead_to_mastery(page, server):
     page.goto(server.url)
     expect(page.locator('[data-outcome-number="3"]')).to_contain_text(re.compile(r"1 of \d+ levels mastered"))
     page.locator("[data-does=forget]").dblclick()
+    expect(page.get_by_text("This browser has forgotten your progress.")).to_be_visible()
     assert page.evaluate(SAVED) is None
 
 

@@ -14,12 +14,12 @@ from tests.app.round_player import story
 from tests.app.watching import ask
 from tests.catalogue import built_in_lessons
 
-SCENARIOS = {
-    scenario.id: lesson.id
+SCENARIOS = [
+    (lesson.id, scenario.id)
     for lesson in built_in_lessons().working
     for scenario in lesson.scenarios
     if any(act.lines and act.plays for step in scenario.steps for act in step.acts)
-}
+]
 
 
 async def continue_elsewhere(learner, settings):
@@ -76,13 +76,13 @@ class Interrupter(Learner):
 
 
 @pytest.mark.slow
-@pytest.mark.ci_sample("the-runbook", "an-election")
-@pytest.mark.parametrize("scenario", SCENARIOS)
+@pytest.mark.ci_sample("1", "7", "10")
+@pytest.mark.parametrize("seed", range(len(SCENARIOS)))
 @story
-async def test_an_action_ends_where_it_would_have_ended(make_settings, scenario):
+async def test_an_action_ends_where_it_would_have_ended(make_settings, seed):
     settings = make_settings(max_rate=10_000)
-    learner = await Interrupter.open(settings, SCENARIOS[scenario], scenario)
-    learner.settings, learner.dice = settings, Random(scenario)  # noqa: S311
+    learner = await Interrupter.open(settings, *SCENARIOS[seed])
+    learner.settings, learner.dice = settings, Random(seed)  # noqa: S311
     for step, each in enumerate(learner.guide.scenario.steps):
         if each.solution:
             break

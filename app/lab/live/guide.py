@@ -168,11 +168,13 @@ class Guide:
         """
         progress, records = self._progress[branch.id], list(self._session.timeline.recorded(branch))
         latest = bisect_left(progress.began, records[-1].position) - 1 if records else -1
-        # An action's first lines may have completed its step.
-        for at in range(min(latest, len(self.scenario.steps) - 1), max(latest - 2, -1), -1):
-            step, own = self.scenario.steps[at], (each for each in records if each.position > progress.began[at])
+        # An action's first lines may have completed its step, and the next step may have the same lines.
+        for at in range(max(latest - 1, 0), min(latest + 1, len(self.scenario.steps))):
+            step, line, figure = self.scenario.steps[at], records[-1], progress.figures.get(at)
+            if at < latest and figure is not None and figure.position < line.position:
+                continue
+            own = (each for each in records if each.position > progress.began[at])
             if act := last_action(step, own, lambda position: self._leader_at(branch, position)):
-                line, figure = records[-1], progress.figures.get(at)
                 is_ended = figure is not None and figure.position > line.position and act.for_us is None
                 # In a step with a figure, an action plays on immediately unless a question opens.
                 is_by_hand = step.figure is not None and branch.now_us == line.time_us and progress.held is None

@@ -52,6 +52,7 @@ class Interrupter(Learner):
         if not (act.lines and (act.until or act.for_us)) or is_planned or self.rewound is not None:
             return await super().press(act, step)
         await self.answer_if_asked()
+        before = len(room.branch.recorded)
         await ask(
             room,
             self.viewer,
@@ -66,7 +67,8 @@ class Interrupter(Learner):
         if moment := room.clock.moment:
             room.clock.fast_forward(min(moment.time_us, room.branch.now_us + self.dice.choice([1, 1_000, 400_000])))
         room.clock.hold("question" if self.progress.held else None, comes_back=True)
-        if room.clock.moment is not None:
+        # An action whose lines change nothing, such as `lead` for the leader, isn't in the trace.
+        if room.clock.moment is not None and len(room.branch.recorded) > before:
             other = await continue_elsewhere(self, self.settings)
             assert not other.room.clock.playing
             assert await finish_action(other) == await finish_action(self), act.text

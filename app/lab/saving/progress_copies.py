@@ -19,7 +19,7 @@ from app.storage.copy import restored_at
 from app.storage.typed_records import StreamType, TypedRecord
 
 MAX_CHARACTERS: Final = 2_000_000
-"""The size limit of a copy. One run of every built-in scenario takes about a quarter of it."""
+"""The size limit of a copy."""
 MAX_ITEMS: Final = 500
 TIDY_S: Final = 3_600.0
 

@@ -18,7 +18,7 @@ import { createProgressSaver } from "./save_progress.js";
 
 /** The time without changes after which the traces are fetched. */
 const FETCH_AFTER_MS = 3000;
-/** It is set once the learner has been told that no server keeps their work. */
+/** The key of a flag: the lab has shown the notice that no server keeps the work. */
 const TOLD_KEY = `${WORK_KEY}told`;
 
 /**

@@ -61,7 +61,7 @@ function parse(text) {
 export function writeNotes(isSaved) {
   const { version, last, scenarios, challenges, read = [] } = readProgress();
   const saved = Object.entries(scenarios).filter(([id]) => isSaved(id)).map((
-    // The key would let whoever gets the file change the run.
+    // With the key, anyone who has the file could change the run.
     [id, taken],
   ) => [id, { ...taken, basis: undefined, seat: taken.seat && { room: taken.seat.room, key: "" } }]);
   const progress = {

@@ -1,5 +1,6 @@
 """The file that a student saves after working alone has all their points, for every grader."""
 
+import json
 import os
 import subprocess
 import sys
@@ -80,7 +81,10 @@ class LoneStudent(Wanderer):
             if own:
                 opened = self.person.ask("POST", "/api/rooms", {"trace": own[-1], "resume": True}, 201)
                 self.keys[opened["room"]] = opened["control"]
-                self.in_time += [(opened["room"], each) for room, each in self.in_time if room == before.room.id]
+                # The answers of other branches stay in the file, so the new room treats them like an earlier run's.
+                kept = {line["question"] for line in map(json.loads, own[-1].splitlines()) if line["type"] == "answer"}
+                in_time = {each for room, each in self.in_time if room == before.room.id}
+                self.in_time += [(opened["room"], each) for each in kept & in_time]
             self.open_tab()
             latest = before.guide.progress(before.room.session.timeline.branches[before.guide.visited.latest])
             assert not own or self.tabs[-1].progress.step == latest.step

@@ -18,7 +18,7 @@ SCENARIOS = [
     (lesson.id, scenario.id)
     for lesson in built_in_lessons().working
     for scenario in lesson.scenarios
-    if any(act.lines and act.plays for step in scenario.steps for act in step.acts)
+    if any(act.plays for step in scenario.steps for act in step.acts)
 ]
 
 
@@ -47,9 +47,7 @@ class Interrupter(Learner):
 
     async def press(self, act, step):
         room = self.room
-        # A trace doesn't have the moves that the lab has planned for its adversary.
-        is_planned = any(map(LAB_MOVES.fullmatch, act.lines))
-        if not (act.lines and (act.until or act.for_us)) or is_planned or self.rewound is not None:
+        if not (act.until or act.for_us) or self.rewound is not None:
             return await super().press(act, step)
         await self.answer_if_asked()
         before = len(room.branch.recorded)
@@ -67,11 +65,19 @@ class Interrupter(Learner):
         if moment := room.clock.moment:
             room.clock.fast_forward(min(moment.time_us, room.branch.now_us + self.dice.choice([1, 1_000, 400_000])))
         room.clock.hold("question" if self.progress.held else None, comes_back=True)
-        # An action whose lines change nothing, such as `lead` for the leader, isn't in the trace.
-        if room.clock.moment is not None and len(room.branch.recorded) > before:
+        if room.clock.moment is not None:
             other = await continue_elsewhere(self, self.settings)
             assert not other.room.clock.playing
-            assert await finish_action(other) == await finish_action(self), act.text
+            if act.lines and len(room.branch.recorded) > before and not any(map(LAB_MOVES.fullmatch, act.lines)):
+                assert await finish_action(other) == await finish_action(self), act.text
+            else:
+                # No line of the trace shows this action, so the lab offers its button again.
+                assert other.room.clock.moment is None, act.text
+                await other.press(act, step)
+                await finish_action(self)
+                assert (other.progress.step, other.progress.points) == (self.progress.step, self.progress.points), (
+                    act.text
+                )
         await finish_action(self)
         assert (await continue_elsewhere(self, self.settings)).room.clock.moment is None, act.text
         return None

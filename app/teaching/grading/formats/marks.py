@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import TypedDict
 
 from app.common.wire.course.grades import Reason
-from app.teaching.grading.formats.telling import answer_says, goal_says, result_says
+from app.teaching.grading.formats.telling import answer_says, goal_says, result_says, without_spoilers
 from app.teaching.grading.sheet import Sheet
 
 
@@ -74,11 +74,12 @@ def _items(sheet: Sheet) -> Iterator[tuple[str, str, float, float, str]]:
             if possible := sheet.assignment.possible(scenario):
                 yield scenario.title, scenario.title, 0, possible, says
             continue
-        for goal in (each for each in result.goals if each.worth):
+        shown = without_spoilers(scenario, result)
+        for goal in (each for each in shown.goals if each.worth):
             yield scenario.title, goal.title, goal.earned, goal.worth, goal_says(goal)
         # A student looks for each answer that they have given, even if the lesson gives no points for it.
         ungraded = {each.id for each in scenario.questions if not each.points}
-        for answer in (each for each in result.answers if each.worth or (each.choice and each.id in ungraded)):
+        for answer in (each for each in shown.answers if each.worth or (each.choice and each.id in ungraded)):
             says = answer_says(answer) if answer.worth else f"This question has no points. {answer_says(answer)}"
             yield scenario.title, answer.prompt, answer.earned, answer.worth, says
     titles = {scenario.id: scenario.title for scenario in sheet.assignment.scenarios}

@@ -199,6 +199,16 @@ def test_an_answer_whose_step_is_unfinished_is_announced_and_explained(term, key
     assert student.person.ask("GET", student.path)["taken"][student.scenario.id]["undecided"] == 0
 
 
+def test_the_breakdown_names_no_outcome_of_an_open_question(term, keys):
+    student = Student(term, keys, 0)
+    student.do(student.play)
+    student.hand_in()
+    first, *later = student.scenario.steps
+    titles = {each["title"] for each in term.grade(student.person, student.homework)["reasons"]}
+    assert {first.goals[0].title, "A goal in step 6"} <= titles
+    assert titles.isdisjoint(goal.title for step in later for goal in step.goals)
+
+
 def test_late_practice_shows_the_gradebooks_points_and_its_penalty(term, keys):
     options = {"exercises": [{**WHO_CAN_WIN, "needed": 1, "window": 1}]}
     practice = assign(term, "practice", options, weights={"total": 20}, late_per_day=10)

@@ -7,7 +7,6 @@ import { button } from "../page/buttons.js";
 import { showDialog } from "../page/dialog.js";
 import { html } from "../page/html.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
-import { isProjecting } from "../page/projector.js";
 import { isCompactLab } from "../page/shell.js";
 import { maySaveWork } from "../state/view_model.js";
 import { shownPoints } from "../words/numbers.js";
@@ -36,8 +35,7 @@ function openPredictions({ uiState: { lesson, questions, shownOutcomes, lockedAn
  * Return whether a jump can cost points in the work that a student saves alone.
  * @param {Lab} lab
  */
-export const isGradedAlone = ({ uiState }) =>
-  !uiState.inAssignment && !isProjecting() && !isCompactLab() && maySaveWork(uiState);
+export const isGradedAlone = ({ uiState }) => !uiState.inAssignment && !isCompactLab() && maySaveWork(uiState);
 
 /**
  * Open a step. If that would cost points, first offer the earliest question that is still open.

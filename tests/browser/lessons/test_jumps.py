@@ -59,6 +59,11 @@ def test_homework_asks_before_a_jump_costs_points_and_its_public_copy_says_that_
     expect(page.get_by_role("group", name="Homework")).to_contain_text("Homework: Week 3")
     expect_step(page, 2)
 
+    page.keyboard.press("Shift+P")
+    page.goto(f"{server.url}/lab?lesson={RAFT}&scenario={ELECTION}&step=next-term")
+    expect(page.locator("html")).to_have_attribute("data-mode", "projector")
+    expect(page.get_by_role("button", name="Skip anyway")).to_be_in_viewport()
+
 
 def test_a_late_step_says_that_it_is_opening_and_earlier_history_arrives_when_it_is_needed(page, server):
     received = []

@@ -101,12 +101,13 @@ export const hasInstructorKey = async () => (await ask("GET", "/instructor")).kn
  * @param {string} path relative to /api
  * @param {Record<string, unknown>} [body]
  * @param {Record<string, [string, string]>} [messages] titles and advice by error code, which override the default ones
+ * @param {RequestPriority} [priority] "low" if the user isn't waiting for the response
  * @returns {Promise<any>}
  * @throws {ApiError}
  */
-export async function ask(method, path, body, messages = {}) {
+export async function ask(method, path, body, messages = {}, priority) {
   const sent = body && { body: JSON.stringify(body), headers: { "content-type": "application/json" } };
-  const response = await fetch(at(`/api${path}`), { method, ...sent }).catch(() => {
+  const response = await fetch(at(`/api${path}`), { method, priority, ...sent }).catch(() => {
     throw new ApiError("unreachable", t("The server can't be reached. Try again in a moment."));
   });
   const document = await response.json().catch(() => ({}));

@@ -16,9 +16,10 @@ let refreshing = Promise.resolve();
  * Send some work to the server, which judges it and packs it into a file.
  * @param {string[]} traces
  * @param {{name?: string, browser?: string, attempts?: unknown, notes?: string}} [more] the rest of the file
+ * @param {RequestPriority} [priority]
  * @returns {Promise<SavedWork>}
  */
-export const packWork = (traces, more) => ask("POST", "/saved-work", { traces, ...more });
+export const packWork = (traces, more, priority) => ask("POST", "/saved-work", { traces, ...more }, {}, priority);
 
 /**
  * Return a text that changes whenever a scenario's runs or attempts do.
@@ -39,7 +40,7 @@ async function refresh(lesson) {
   if (bases.size === 0) return;
   const traces = [...(await collectTraces(lesson, undefined, [...bases.keys()])).values()].flat();
   const attempts = [...bases.keys()].flatMap(readAttempts);
-  const judged = traces.length + attempts.length > 0 ? (await packWork(traces, { attempts })).scenarios : [];
+  const judged = traces.length + attempts.length > 0 ? (await packWork(traces, { attempts }, "low")).scenarios : [];
   for (const [scenario, basis] of bases) {
     const results = judged.find(({ id }) => `${lesson}/${id}` === scenario);
     const before = readProgress().scenarios[scenario];

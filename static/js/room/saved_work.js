@@ -80,7 +80,8 @@ export function listenToRuns(scenario, changed) {
  */
 async function fetchTraces({ room, key }) {
   try {
-    return (await ask("GET", `/rooms/${encodeURIComponent(room)}/work?${new URLSearchParams({ key })}`)).traces;
+    const path = `/rooms/${encodeURIComponent(room)}/work?${new URLSearchParams({ key })}`;
+    return (await ask("GET", path, undefined, {}, "low")).traces;
   } catch (error) {
     if (error instanceof ApiError && (error.status === 404 || error.code === "room_damaged")) return null;
     throw error;

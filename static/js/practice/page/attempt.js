@@ -27,7 +27,7 @@ import { readFromTab, saveInTab } from "../../page/tab_storage.js";
  * @property {(attempt: {isSaved: boolean, isIgnored: boolean, isHinted?: boolean}) => void} onOpen `isIgnored`: the
  *   problem is unanswered, but will not count. It is called again after a hint, with `isHinted`.
  * @property {() => {scenario: string, previous: string}} [work] return the place of an attempt in the student's work
- * @property {(verdict: Verdict) => unknown} onResult called and awaited with the last verdict on a problem that counts
+ * @property {(verdict: Verdict) => unknown} onResult called with the last verdict on a problem that counts
  * @property {(key: Drawn, correct: boolean) => unknown} footer return the template that follows the last verdict
  */
 
@@ -113,7 +113,7 @@ async function start(container, options) {
         savePractice((practice) =>
           withResult(practice, key, { correct: verdict.correct, misconception: verdict.misconception?.name })
         );
-        await options.onResult(verdict);
+        options.onResult(verdict);
       }
       return verdict;
     },

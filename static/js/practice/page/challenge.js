@@ -19,9 +19,13 @@ const status = document.getElementById("completion");
 const [replay, onward] = ["replay", "onward"].map((
   id,
 ) => /** @type {HTMLAnchorElement|null} */ (document.getElementById(id)));
+/** The place for what is missing for full points. It is filled later than the verdict, when the server has judged. */
+const pointsNote = Object.assign(document.createElement("p"), { className: "muted points-note" });
 
 /** Say whether the scenario is done, or else what is missing. */
 function showCompletion() {
+  pointsNote.textContent = missingForPoints();
+  pointsNote.hidden = !pointsNote.textContent;
   if (!status || !replay) return;
   const { state, skipped, needsChallenge } = completion(readProgress(), scenarioId, true);
   if (state === "done") return void render(t("This scenario is done."), status);
@@ -38,13 +42,12 @@ function showCompletion() {
 /** Say what is missing for full points, if the first attempt was wrong and another can still earn them. */
 function missingForPoints() {
   const problem = !isOutdated(scenarioId) && readProgress().scenarios[scenarioId]?.problem;
-  if (!status || !problem || !problem.is_open || problem.answered === 0) return null;
+  if (!status || !problem || !problem.is_open || problem.answered === 0) return "";
   const { needed, tries, right } = problem;
-  const says = t(
+  return t(
     "If you hand in your work, full credit now requires {needed:right answer|right answers} in your first {tries} problems. You have {right}.",
     { needed, tries, right },
   );
-  return html`<p class="muted points-note">${says}</p>`;
 }
 
 /**
@@ -61,7 +64,7 @@ function nextLinks(_key, correct) {
     ${isSolved && achievement(state === "done" ? t("This scenario is done.") : t("You've solved the problem."))}
     ${isSolved && onward && nextLink(onward.href, onward.textContent)}
     ${linkButton(t("Try another problem"), `?${query}`, { look: !isSolved && "primary", "data-does": "another" })}
-    ${missingForPoints()}
+    ${pointsNote}
   `;
 }
 
@@ -85,13 +88,14 @@ await loadAttempt(container, {
       : "";
   },
   work: status ? () => ({ scenario: scenarioId, previous: lastSignature(scenarioId) }) : undefined,
-  async onResult({ correct, attempt }) {
+  onResult({ correct, attempt }) {
     if (attempt) addAttempts([attempt]);
     if (correct) {
       saveProgress((progress) => ({ ...progress, challenges: [...new Set([...progress.challenges, scenarioId])] }));
     }
     void showWorkOffers();
-    if (status) await refreshResults(lesson);
+    showCompletion();
+    if (status) void refreshResults(lesson);
   },
   footer: nextLinks,
 });

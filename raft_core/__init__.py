@@ -18,8 +18,6 @@ Read `node` first, and then the other files that ARCHITECTURE.md lists.
 from importlib import import_module
 from typing import Final
 
-import raft_core.earlier_names  # noqa: F401 - keeps old module paths importable
-
 ENGINE_VERSION: Final = "0.12.0"
 """The release. Traces record it, and a release reads only the traces that have its own major version."""
 

@@ -136,13 +136,8 @@ class ClauseVerdict:
         self.left_out = left_out
 
     @property
-    def template(self) -> str:
-        """The English template of `says`."""
-        return self.says.english
-
-    @property
     def operands(self) -> Mapping[str, Value]:
-        """The values that were filled into `template`."""
+        """The values that were filled into `says`."""
         return self.says.values
 
 
@@ -183,13 +178,8 @@ class Verdict:
         self.events_before = 0
 
     @property
-    def heading(self) -> str:
-        """The English template of `title`."""
-        return self.title.english
-
-    @property
     def operands(self) -> Mapping[str, Value]:
-        """The values that were filled into `heading`."""
+        """The values that were filled into `title`."""
         return self.title.values
 
     @property

@@ -222,11 +222,6 @@ class Node:
         return ROLE_WORDS[self.role.kind]
 
     @property
-    def vote_count(self) -> int:
-        """The number of `votes`."""
-        return len(self.votes)
-
-    @property
     def votes(self) -> list[ServerId]:
         """The servers whose votes a candidate or pre-candidate has counted; empty in any other role."""
         return self.role.votes if isinstance(self.role, (Candidate, PreCandidate)) else []

@@ -1,7 +1,6 @@
 """A server's reaction to one input: the state that handlers read, and the output that they produce."""
 
 from dataclasses import dataclass
-from typing import Any, Final
 
 from raft_core.event import Event, RoleChanged, SteppedDown
 from raft_core.ids import NOBODY, ServerId
@@ -194,15 +193,3 @@ class Reaction:
             else:
                 node.waiting = (*node.waiting, (node.writes_issued, message))
         self.durable_sends = []
-
-
-_OPTIONS: Final = (
-    "election_timeout_us heartbeat_us noop max_append_entries max_inflight pre_vote check_quorum leader_stickiness "
-    "snapshot_every snapshot_trailing snapshot_chunk clock_drift_bound parallel_disk parallel_vote"
-)
-
-
-def Options(*args: Any, **kwargs: Any) -> Settings:  # noqa: ANN401, N802 - it replaces a class
-    """Return the settings for the arguments of the class that a reaction took up to 0.9.0."""
-    given = dict(zip(_OPTIONS.split(), args, strict=False), **kwargs)
-    return Settings(**{name.removesuffix("_us"): value for name, value in given.items()})

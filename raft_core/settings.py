@@ -86,20 +86,6 @@ class Settings:
     variant: tuple[str, ...] = setting((), "names", "The variants of Raft to use, separated by commas")
     load: int = setting(0, "off|rate", "The number of background writes per second")
 
-    # Up to 0.9.0, the protocol read a copy of the settings with these names.
-
-    @property
-    def options(self) -> "Settings":
-        return self
-
-    @property
-    def election_timeout_us(self) -> Range:
-        return self.election_timeout
-
-    @property
-    def heartbeat_us(self) -> int:
-        return self.heartbeat
-
 
 SETTINGS: Final[dict[str, Setting]] = {each.name: each.metadata["setting"] for each in fields(Settings)}
 """The declaration of each key of the `cluster` line, in formatting order."""

@@ -28,7 +28,6 @@ LEFT_OUT: Final = (
     "causes/",
     "check/texts.py",
     "diagnosis/",
-    "earlier_names.py",
     "event/__init__.py",
     "explore/client_harm.py",
     "explore/small_world.py",

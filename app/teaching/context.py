@@ -29,11 +29,6 @@ class Context(LabContext):
     uploads: Uploads
 
     @property
-    def classes(self) -> LectureRegistry:
-        """The name of `lectures` up to 0.9.0."""
-        return self.lectures
-
-    @property
     def trusted_framers(self) -> tuple[str, ...]:
         """The origins of the registered learning platforms."""
         return tuple(self.lti.platforms.origins)

@@ -10,14 +10,13 @@ counterexample. Each variant also has a stored `demonstration`, from which its `
 """
 
 from raft_core.explore.case import Case, case_of, play, script_of
-from raft_core.explore.schedule import STRATEGIES, Deed, Outcome, RecordedAction, run_schedule
+from raft_core.explore.schedule import STRATEGIES, Outcome, RecordedAction, run_schedule
 from raft_core.explore.search import Found, Plan, Report, run_batch, search, show
 from raft_core.explore.shrink import shrink
 
 __all__ = [
     "STRATEGIES",
     "Case",
-    "Deed",
     "Found",
     "Outcome",
     "Plan",

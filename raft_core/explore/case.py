@@ -1,10 +1,8 @@
 """Counterexamples that can be replayed and shrunk: a cluster and a sequence of interventions."""
 
 from dataclasses import dataclass, replace
-from typing import Any
 
 from raft_core.check import Checks, Finding
-from raft_core.earlier_names import accept_earlier_arguments
 from raft_core.edition import checks_of, first_world
 from raft_core.explore import convergence
 from raft_core.explore.schedule import Outcome
@@ -44,19 +42,6 @@ class Case:
     waits: bool = False
     with_majority: bool = False
     given: bool = False
-
-
-def _earlier_arguments(args: tuple[Any, ...], kwargs: dict[str, Any]) -> dict[str, Any] | None:
-    """Translate a call of the first release, whose sixth and last argument was `given`.
-
-    `with_majority` has no effect without `waits`, so the sixth argument then means `given`.
-    """
-    if len(args) != 6 or args[4] or kwargs:
-        return None
-    return dict(zip(("scenario", "acts", "tail", "breaks", "waits", "given"), args, strict=True))
-
-
-accept_earlier_arguments(Case, _earlier_arguments)
 
 
 @dataclass(slots=True, frozen=True)

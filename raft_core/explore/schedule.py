@@ -51,10 +51,6 @@ class RecordedAction:
     intervention: Intervention
 
 
-Deed = RecordedAction
-"""The name of `RecordedAction` in the first release."""
-
-
 @dataclass(slots=True, frozen=True)
 class Outcome:
     """The result of a schedule. Replaying `deeds` on the scenario gives the same findings.

@@ -45,7 +45,7 @@ def _discover() -> Iterator[ProblemType]:
         if not isinstance(found, ProblemType) or found.name != name:
             raise TypeError(f"{module.name} must define TYPE, a ProblemType named {name}")
         earlier = {last: each[name] for last, each in released.GENERATORS.items() if name in each}
-        yield replace(found, generate_until=earlier, generate_previous=earlier.get(FIRST_VERSION))
+        yield replace(found, generate_until=earlier)
 
 
 TYPES: Final[Mapping[str, ProblemType]] = MappingProxyType(

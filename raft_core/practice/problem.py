@@ -184,7 +184,7 @@ class ProblemType:
     called again.
 
     The catalogue fills `generate_until` from `released`: it maps the last version before each change of the problems to
-    its generator. `generate_previous` is an earlier name for that of version 1.
+    its generator.
 
     A type with few problems has its own worked `example`, which would otherwise solve the student's problem.
     """
@@ -197,14 +197,12 @@ class ProblemType:
     order: int
     levels: tuple[Level, Level, Level]
     generate: ProblemGenerator
-    generate_previous: ProblemGenerator | None = None
     generate_until: Mapping[int, ProblemGenerator] = field(default_factory=dict, compare=False)
     example: Callable[[], Problem] | None = None
 
     def generator_for(self, version: int) -> ProblemGenerator:
         """Return the generator that gives the problems of a version."""
-        earlier = {1: self.generate_previous, **self.generate_until}
-        return next((each for last, each in sorted(earlier.items()) if each and version <= last), self.generate)
+        return next((each for last, each in sorted(self.generate_until.items()) if version <= last), self.generate)
 
 
 def submit(problem: Problem, given: object) -> Verdict:

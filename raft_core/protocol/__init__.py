@@ -4,11 +4,6 @@ Read `election` first, and then `replication` and `commit`: they implement Figur
 its handler.
 """
 
-from raft_core.earlier_names import renamed_parameter
-from raft_core.protocol import dispatch
+from raft_core.protocol.dispatch import after_commit, receive
 
 __all__ = ["after_commit", "receive"]
-
-# The simulator calls `dispatch` directly, which saves a function call for each message.
-receive = renamed_parameter("turn", "reaction")(dispatch.receive)
-after_commit = renamed_parameter("turn", "reaction")(dispatch.after_commit)

@@ -7,11 +7,10 @@ Read `request_vote` first, and then `append_entries`.
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass, field, fields
-from typing import Any, Final
+from dataclasses import dataclass, fields
+from typing import Final
 
 from raft_core.configuration import Change, Configuration
-from raft_core.earlier_names import accept_earlier_arguments
 from raft_core.explain import Choice, Judgement, Verdict
 from raft_core.ids import ServerId
 from raft_core.machine import Command
@@ -112,10 +111,7 @@ class Rules:
     next_configuration: Choice[Node, Change, Configuration] = membership.NEXT_CONFIGURATION
     leaves_joint: Judgement[Node, Placed] = membership.LEAVES_JOINT
     leaves_office: Judgement[Node, Placed] = membership.LEAVES_OFFICE
-    # Keyword-only, so that the later fields keep their released positions.
-    trusts_returned_member: Judgement[Node, AnsweredRound] = field(
-        default=membership.TRUSTS_RETURNED_MEMBER, kw_only=True
-    )
+    trusts_returned_member: Judgement[Node, AnsweredRound] = membership.TRUSTS_RETURNED_MEMBER
     # InstallSnapshot RPC, Figure 13, and compaction (7, dissertation 5).
     snapshot_due: Judgement[Node, int] = snapshots.SNAPSHOT_DUE
     snapshot_index: Choice[Node, None, int] = snapshots.SNAPSHOT_INDEX
@@ -146,17 +142,6 @@ class Rules:
     lease_end: Choice[Node, LeaseTerms, int] = reads.LEASE_END
     holds_lease: Judgement[Node, Lease] = reads.HOLDS_LEASE
 
-
-def _earlier_arguments(args: tuple[Any, ...], kwargs: dict[str, Any]) -> dict[str, Any] | None:
-    """Translate positional arguments of the first release, whose sixth was the choice `merged_log`."""
-    if len(args) < 6 or not isinstance(args[5], Choice):
-        return None
-    added = ("compares_log", "sends_heartbeat_first", "heeds_refusal")
-    names = [each.name for each in fields(Rules) if each.name not in added and not each.kw_only]
-    return dict(zip(names[: len(args)], args, strict=True), **kwargs)
-
-
-accept_earlier_arguments(Rules, _earlier_arguments)
 
 RAFT: Final = Rules()
 

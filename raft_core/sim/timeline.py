@@ -9,7 +9,6 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Final, overload
 
-from raft_core.earlier_names import accept_earlier_arguments
 from raft_core.explain import Verdict
 from raft_core.listener import Listener
 from raft_core.role import NEVER
@@ -27,8 +26,6 @@ KEEP: Final = 4_096
 KEEP_EVERY: Final = 64
 SAVE_EVERY: Final = 1_024
 MAX_SETTLE_STEPS: Final = 10_000
-LONGEST_SETTLE: Final = MAX_SETTLE_STEPS
-"""A backwards-compatible alias of `MAX_SETTLE_STEPS`."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -79,20 +76,6 @@ class Branch:
         while position <= branch.fork_position and branch.parent is not None:
             branch = branch.parent
         return branch
-
-
-def _earlier_arguments(args: tuple[Any, ...], kwargs: dict[str, Any]) -> dict[str, Any] | None:
-    """Translate a `Branch` call of the first release, which had no `last_position` and took `steps` as a list."""
-    if "last_position" in kwargs or (len(args) > 5 and isinstance(args[5], int)):
-        return None
-    names = ("id", "name", "parent", "fork_position", "now_us", "steps", "worlds", "recorded")
-    given = dict(zip(names[: len(args)], args, strict=True), **kwargs)
-    steps: list[Step] = given.get("steps", [])
-    history = StepHistory(lambda first, until: steps[first:until], len(steps))
-    return {"worlds": {}, **given, "steps": history, "last_position": given["fork_position"] + len(steps)}
-
-
-accept_earlier_arguments(Branch, _earlier_arguments)
 
 
 class Timeline:

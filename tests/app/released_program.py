@@ -14,16 +14,26 @@ from tests.app.released_data import RELEASES
 SOURCES = (".", ":!tests", ":!docs/pictures")
 
 
-def check_out_release(folder):
-    """Return a checkout of the newest release. It has only one lesson, because loading the others takes seconds."""
+def _archive(*paths):
     if shutil.which("git") is None:
         pytest.skip("needs git")
     archive = subprocess.run(
-        ["git", "archive", "--format=zip", "-0", RELEASES[-1], *SOURCES], capture_output=True, check=False
+        ["git", "archive", "--format=zip", "-0", RELEASES[-1], *paths], capture_output=True, check=False
     )
     if archive.returncode:
         pytest.skip("needs the repository's history")
-    with ZipFile(io.BytesIO(archive.stdout)) as files:
+    return ZipFile(io.BytesIO(archive.stdout))
+
+
+def read_released_file(path):
+    """Return the text of a file in the newest release."""
+    with _archive(path) as files:
+        return files.read(path).decode()
+
+
+def check_out_release(folder):
+    """Return a checkout of the newest release. It has only one lesson, because loading the others takes seconds."""
+    with _archive(*SOURCES) as files:
         files.extractall(folder)
     for lesson in (folder / "lessons").iterdir():
         if lesson.is_dir() and lesson.name != "revisions" and not lesson.name.endswith(LESSON):

@@ -10,6 +10,7 @@ from raft_core.causes.model import CausalMoment
 from raft_core.configuration import ADD_LEARNER, ADD_VOTER, PROMOTE, RECONFIGURE, REMOVE
 from raft_core.diagnosis.timing import timing_of
 from raft_core.ids import server_number
+from raft_core.listener import Listener
 from raft_core.log import COMMAND
 from raft_core.machine import describe_request, in_short, name_request
 from raft_core.messages import AppendEntries
@@ -385,7 +386,8 @@ def check_decision(claim):
     assert claim.moment.instead.values["did"] != claim.values["did"]
     check_effect(claim, claim.values["did"])
     timeline, world = claim.session.timeline, claim.before.copy()
-    world.rules, world.verdicts = world.rules_for(()), []
+    listener = Listener()
+    world.rules, world.listener = world.rules_for(()), listener
     action = claim.step.cause.intervention
     if action and action.refusal(world):
         return
@@ -400,4 +402,4 @@ def check_decision(claim):
         stored = list(node.machine.sessions), list(node.snapshot.sessions), node.snapshot.configuration
         return decided, groups, progress, stored, node.election_deadline_us, node.configuration, node.current_term
 
-    assert outline(real, claim.world) != outline(world.verdicts, world)
+    assert outline(real, claim.world) != outline(listener.verdicts, world)

@@ -7,13 +7,16 @@ import subprocess
 import sys
 from dataclasses import replace
 from importlib import import_module
+from pkgutil import resolve_name
 
 import pytest
 
 import raft_core
+from tests.app.released_program import read_released_file
 from tools.environment import ROOT
 
-GUIDE = ROOT / "docs/reference/library.md"
+GUIDE_PATH = "docs/reference/library.md"
+GUIDE = ROOT / GUIDE_PATH
 
 
 def test_the_documented_examples_run():
@@ -22,10 +25,29 @@ def test_the_documented_examples_run():
     assert not result.failed
 
 
+def exported_names(guide):
+    return set(re.findall(r"`(\w+)`", guide.partition("`raft_core` exports")[2].partition(".")[0]))
+
+
 def test_the_guide_lists_exactly_the_exported_names():
-    about_raft_core = GUIDE.read_text(encoding="utf-8").partition("## The package app")[0]
-    listed = about_raft_core.partition("`raft_core` exports")[2].partition(".")[0]
-    assert set(re.findall(r"`(\w+)`", listed)) == set(raft_core.__all__) <= set(dir(raft_core))
+    assert exported_names(GUIDE.read_text(encoding="utf-8")) == set(raft_core.__all__) <= set(dir(raft_core))
+
+
+def test_the_examples_of_the_previous_release_run_unchanged():
+    examples = doctest.DocTestParser().get_doctest(read_released_file(GUIDE_PATH), {}, GUIDE_PATH, None, 0)
+    result = doctest.DocTestRunner(verbose=False).run(examples)
+    assert result.attempted
+    assert not result.failed
+
+
+def test_the_names_that_the_previous_release_offers_can_be_imported():
+    guide = read_released_file(GUIDE_PATH)
+    exported = {f"raft_core.{name}" for name in exported_names(guide)}
+    qualified = set(re.findall(r"`(raft_core\.[\w.]+)`", guide))
+    assert exported
+    assert qualified
+    for name in exported | qualified:
+        resolve_name(name)
 
 
 def test_the_stub_declares_the_exported_objects():
@@ -38,7 +60,7 @@ def test_the_stub_declares_the_exported_objects():
 def test_importing_a_submodule_does_not_load_the_simulator():
     code = "import sys, raft_core.units; print(*sorted(name for name in sys.modules if name.startswith('raft_core')))"
     loaded = subprocess.check_output([sys.executable, "-c", code], cwd=ROOT, text=True).split()
-    assert loaded == ["raft_core", "raft_core.earlier_names", "raft_core.units"]
+    assert loaded == ["raft_core", "raft_core.units"]
 
 
 def test_an_unknown_name_raises_attribute_error():

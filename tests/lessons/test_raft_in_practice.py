@@ -127,7 +127,7 @@ def problems_of_plan(name, moves):
 def test_a_scenario_on_metrics_opens_on_an_incident_whose_fault_has_no_marker(name: str) -> None:
     first = lesson("raft-in-practice").scenario(name).steps[0]
     changes = {line for act in first.acts for line in act.lines if not line.startswith(("lead", "client"))}
-    assert first.begins_us == 0
+    assert first.playback.begins_us == 0
     assert changes
     assert changes <= set(first.layout.dashboard.hides)
 

@@ -9,20 +9,17 @@ import subprocess
 import sys
 import sysconfig
 from copy import copy
-from dataclasses import fields
 from pathlib import Path
 
 import pytest
 
 from raft_core import log, node
 from raft_core.edition import EDITION
-from raft_core.explore import Case, harm
+from raft_core.explore import harm
 from raft_core.messages import RequestVoteReply
-from raft_core.rules import RAFT, Rules
 from raft_core.script import parse
 from raft_core.script.run import run
 from raft_core.sim import chance
-from raft_core.sim.timeline import Branch
 from raft_core.trace.delta import DeltaWriter
 from raft_core.trace.digest import Digest
 from raft_core.trace.read import read_trace
@@ -31,7 +28,6 @@ from tests.trace.runs import ROOT, digest_of, golden, scripts
 
 MODULES = (
     "event/",
-    "explore/case.py",
     "log.py",
     "machine.py",
     "messages.py",
@@ -78,10 +74,6 @@ def main() -> None:
     # A search pickles scenarios between processes, which uses the same protocol as `copy`.
     scenario = parse("cluster S1 S2 S3 seed=7").scenario
     sys.stdout.write(f"{copy(scenario) == scenario}\n")
-    # Compiled classes also accept the arguments of the first release.
-    first = [getattr(RAFT, field.name) for field in fields(RAFT)[:5]]
-    case, branch = Case(scenario, (), 0, "liveness", False, True), Branch("A", "A", None, 4, 0)
-    sys.stdout.write(f"{Rules(*first, RAFT.merged_log) == RAFT} {copy(case).given} {branch.last_position}\n")
     # Compiled draws use machine words where the numbers fit, and long integers where they do not.
     edges = (1, 3, 10_000, 2**32, 2**61 - 1, 2**61, 2**63, 2**64)
     for seed in (0, -1, *edges):

@@ -14,6 +14,10 @@ from tempfile import TemporaryDirectory
 from typing import Final
 from zipfile import ZIP_DEFLATED, ZipFile
 
+from starlette.testclient import TestClient
+
+from app.common.settings import Settings
+from app.server.application import create_app
 from app.teaching.lti.platforms import FILE as PLATFORMS_FILE
 from tools.golden_data import exports, jumps, rooms, saved_work, upgrades
 from tools.golden_data.administration import administer_course
@@ -55,14 +59,16 @@ def teach(recorder: Recorder, archives: Path) -> Json:
 def record(folder: Path) -> None:
     """Fill a folder with the contents of the archive."""
     data = folder / "data"
-    with serve(data) as recorder:
-        key = recorder.context.classes.instructor.fresh
+    settings = Settings(data_dir=data)
+    first = create_app(settings)
+    with TestClient(first):
+        key = first.state.context.lectures.instructor.fresh
     upgraded = upgrades.run_earlier_releases(data, key)
-    with serve(data, key) as recorder:
+    with serve(create_app(settings), key) as recorder:
         recorder.do_scheduled_work()
         upgraded["tries"] = upgrades.read_tried_rules(recorder, upgraded["round"])
         restored = rooms.begin_branching(recorder)
-    with serve(data, key) as recorder:
+    with serve(create_app(settings), key) as recorder:
         expected = {
             "instructor_key": key,
             "upgraded": upgraded,

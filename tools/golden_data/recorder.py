@@ -1,6 +1,6 @@
 """A client that uses one server as several people.
 
-It uses routes and frames, and a few attributes of a room. Earlier releases run it too, so it imports only public names.
+It uses routes and frames, and a few attributes of a room. Earlier releases run it too, so it doesn't import `app`.
 """
 
 from __future__ import annotations
@@ -10,12 +10,10 @@ from collections.abc import Iterable, Iterator
 from concurrent.futures import CancelledError
 from contextlib import contextmanager, suppress
 from itertools import count
-from pathlib import Path
 from typing import Any, Final, cast
 
 from anyio.from_thread import BlockingPortal
-from app.main import create_app
-from app.settings import Settings
+from starlette.applications import Starlette
 from starlette.testclient import TestClient
 
 from raft_core.script import RunFor, RunUntil, parse, parse_directive
@@ -42,12 +40,11 @@ Json = Any
 
 
 @contextmanager
-def serve(data_dir: Path, instructor_key: str = "") -> Iterator[Recorder]:
-    """Run a server, and sign the instructor in. A new data folder needs no key."""
-    app = create_app(Settings(data_dir=data_dir))
+def serve(app: Starlette, instructor_key: str) -> Iterator[Recorder]:
+    """Run an application, and sign the instructor in."""
     with TestClient(app) as client:
         recorder = Recorder(client, app.state.context)
-        recorder.post("instructor", "/api/instructor", key=instructor_key or app.state.context.classes.instructor.fresh)
+        recorder.post("instructor", "/api/instructor", key=instructor_key)
         yield recorder
 
 

@@ -10,6 +10,7 @@ import os
 import shutil
 import subprocess
 import sys
+from importlib import import_module
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final
@@ -94,7 +95,9 @@ def read_tried_rules(recorder: Recorder, homework: str) -> Json:
 
 
 def main(release: str, data_dir: str, instructor_key: str) -> None:
-    with serve(Path(data_dir), instructor_key) as recorder:
+    # These modules exist only in the earlier releases.
+    settings = import_module("app.settings").Settings(data_dir=Path(data_dir))
+    with serve(import_module("app.main").create_app(settings), instructor_key) as recorder:
         print(json.dumps(EARLIER[release](recorder)))
 
 

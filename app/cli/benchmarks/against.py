@@ -7,12 +7,10 @@ fastest of several turns is used. Each round yields one speed-up ratio.
 from __future__ import annotations
 
 import io
-import re
 import shutil
 import subprocess
 from collections.abc import Sequence
 from contextlib import ExitStack
-from itertools import product
 from pathlib import Path
 from statistics import median
 from tempfile import TemporaryDirectory
@@ -21,11 +19,10 @@ from zipfile import ZipFile
 
 from app.cli.benchmarks.measurer import HERE, CannotRunError, Measurer
 from app.cli.benchmarks.workloads import WORKLOADS
-from app.earlier_names import FINDER, RENAMED
 
 TURNS: Final = 8
 """The number of times that each version runs each workload per round."""
-IMPORT: Final = re.compile(r"from (app[\w.]+) import (\w+)$", re.MULTILINE)
+WORKLOADS_FILE: Final = Path("app/cli/benchmarks/workloads.py")
 
 
 class NoRevisionError(Exception):
@@ -59,32 +56,16 @@ def main(revision: str, rounds: int, workloads: Sequence[str] = tuple(WORKLOADS)
 def check_out(revision: str, folder: Path) -> str:
     """Extract a revision into a folder, add the current workloads, and return the short commit ID.
 
-    The workloads use the revision's own supporting modules where they exist.
+    Raise NoRevisionError if the revision doesn't exist, or has no benchmarks at today's path.
     """
     commit = _git("rev-parse", "--short", "--verify", "--quiet", "--end-of-options", f"{revision}^{{commit}}")
     name = commit.decode().strip()
     with ZipFile(io.BytesIO(_git("archive", "--format=zip", "-0", name))) as archive:
         archive.extractall(folder)
-    workloads = Path("app/cli/benchmarks/workloads.py")
-    source = IMPORT.sub(lambda found: _import_in(folder, found[1], found[2]), (HERE / workloads).read_text("utf-8"))
-    (folder / workloads).parent.mkdir(exist_ok=True)
-    (folder / workloads).write_text(source, encoding="utf-8")
-    for file in (HERE / workloads).parent.glob("*.py"):
-        if not (folder / workloads).with_name(file.name).exists():
-            shutil.copy(file, (folder / workloads).parent)
+    if not (folder / WORKLOADS_FILE).exists():
+        raise NoRevisionError(f"it is too old to have {WORKLOADS_FILE.as_posix()}")
+    shutil.copy(HERE / WORKLOADS_FILE, folder / WORKLOADS_FILE)
     return name
-
-
-def _import_in(folder: Path, module: str, name: str) -> str:
-    """Return the statement that imports a name from the place where the checkout in `folder` has it."""
-    renamed = RENAMED.get(module.removeprefix("app."), {})
-    names = [name, *(old for old, new in renamed.items() if new == name)]
-    for path, earlier in product((module, *FINDER.earlier_paths(module)), names):
-        place = folder.joinpath(*path.split("."))
-        file = place / "__init__.py" if place.is_dir() else place.with_suffix(".py")
-        if file.exists() and re.search(rf'(def |class |"){earlier}\b', file.read_text("utf-8")):
-            return f"from {path} import {earlier} as {name}"
-    return f"from {module} import {name}"
 
 
 def _git(*arguments: str) -> bytes:

@@ -47,7 +47,7 @@ class LoopbackServer:
 
 def main() -> None:
     """Print the time from each kind of failure until the presenter's next action is accepted."""
-    parser = argparse.ArgumentParser("python -m app.bench.failover", description=__doc__)
+    parser = argparse.ArgumentParser("python -m app.cli.benchmarks.failover", description=__doc__)
     parser.add_argument("database", metavar="URL")
     database = parser.parse_args().database
     with ExitStack() as stack:

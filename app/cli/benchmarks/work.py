@@ -2,11 +2,11 @@
 
 from dataclasses import dataclass
 
-from raft_core.sim.settings import Scenario, Settings
-
 from raft_core.event import BecameLeader, ClientCompleted
 from raft_core.ids import MAX_SERVERS
+from raft_core.settings import Settings
 from raft_core.sim.intervention import InvokeClient
+from raft_core.sim.scenario import Scenario
 from raft_core.sim.step import Step
 
 

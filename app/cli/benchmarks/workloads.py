@@ -1,7 +1,7 @@
 """Workloads for comparing versions of the engine: `python -m app.cli.benchmarks.workloads`.
 
 The program reads one workload name per line, and prints its CPU seconds or an error. `against` also runs it
-in old versions, so top-level imports must exist in every release.
+in earlier revisions, so top-level imports must exist in the previous release.
 """
 
 from __future__ import annotations
@@ -107,7 +107,7 @@ def seek() -> Run:
 def reopen(actions: int = 1_000, *, has_checkpoint: bool = True) -> Run:
     """Reopen a saved room, as after a server restart."""
     from app.common.data import data_folder
-    from app.common.languages import Languages
+    from app.common.languages import load_languages
     from app.common.monitoring.metrics import Metrics
     from app.common.security import Signer
     from app.common.settings import Settings
@@ -122,9 +122,7 @@ def reopen(actions: int = 1_000, *, has_checkpoint: bool = True) -> Run:
     atexit.register(shutil.rmtree, folder)
     settings = Settings(data_dir=Path(folder))
     library = Library(data_folder("lessons"), authoring=False)
-    # Versions before 0.10.0 have no `load_languages`, and keep their catalogues among the templates.
-    locales = data_folder("templates").with_name("locales")
-    languages = Languages(locales if locales.is_dir() else data_folder("templates") / "words")
+    languages = load_languages()
     signer = Signer(settings.data_dir)
     store = RoomStore(MemoryJournal(), signer, settings, Metrics(), library, languages, Workers())
     room = Room(parse(CLUSTER).scenario, settings, store.metrics)
@@ -135,7 +133,7 @@ def reopen(actions: int = 1_000, *, has_checkpoint: bool = True) -> Run:
             async with room.writing():
                 await run_directive(room, room.branch, _intervention(f"client c{number % 3 + 1} put x {number}"))
                 await room.run(room.branch.now_us + 20_000, lambda _: False)
-        if has_checkpoint and hasattr(store, "save_checkpoint"):
+        if has_checkpoint:
             await store.save_checkpoint(room)
 
     asyncio.run(act())

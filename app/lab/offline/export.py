@@ -17,7 +17,6 @@ from app.lab.offline.render import Progress, tell
 from app.learning.judging.matching import best_version
 from app.learning.lessons import Catalogue, Lesson, Scenario, load
 from app.learning.lessons.history import LessonHistory
-from raft_core.earlier_names import renamed_parameter
 from raft_core.sim.timeline import MAIN
 from raft_core.trace.read import Trace
 from raft_core.trace.record import Extras, Header
@@ -55,7 +54,6 @@ def page_of_trace(
     return offline_page(told, PageOrigin(source, trace.header.created, int(time())), files), told.difference
 
 
-@renamed_parameter("tape", "recording")
 def page_of_room(recording: Recording, traces: Mapping[str, tuple[Header, Extras]], signer: Signer | None) -> str:
     """Return the offline page for a room. `traces` has the trace header and lesson data for each branch."""
     told = tell(recording)

@@ -10,22 +10,16 @@ from __future__ import annotations
 import json
 from collections.abc import Iterable, Iterator, Sequence
 from hashlib import sha256
-from typing import Any, Final, NamedTuple
+from typing import Any, NamedTuple
 
 from app.lab.saving.records import (
     ROOM_STREAM,
-    BranchSelected,
     EdgeReached,
     EdgeRecord,
     NotesPacked,
     RoomRecord,
-    RoomRestored,
 )
 from app.storage import Record
-
-BRANCH_SELECTED: Final = BranchSelected.kind
-RESTORED: Final = RoomRestored.kind
-"""`app.earlier_names` offers these two kinds under the names of an earlier release."""
 
 
 class Note(NamedTuple):

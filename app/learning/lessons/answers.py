@@ -77,16 +77,8 @@ class Answers:
         self.open = question
         self.asked[question.id] = asked
 
-    def check(self, question: Question | str, choice: str | None) -> None:
-        """Raise AnswerRefused if the question does not accept this answer now.
-
-        A `Question` can be answered from any branch once it has been asked. An ID must be that of the open question.
-        """
-        if isinstance(question, str):
-            known = self.given[question].question if question in self.given else self.open
-            if known is None or known.id != question:
-                raise self.not_open(question)
-            question = known
+    def check(self, question: Question, choice: str | None) -> None:
+        """Raise AnswerRefused unless the question accepts this answer now. Once asked, it does so on any branch."""
         if question.id in self.given:
             raise AnswerRefused(Parts.answered_already(question.id))
         asked = self.asked.get(question.id)
@@ -100,13 +92,8 @@ class Answers:
             return AnswerRefused(Parts.no_question_open(question))
         return AnswerRefused(Parts.other_question_open(question=question, open=self.open.id))
 
-    def close(self, question: Question | str | None = None, choice: str | None = None) -> Answer:
-        """Record the answer to a question that was asked. `close(choice)` answers the open question."""
-        if not isinstance(question, Question):
-            if self.open is None:
-                raise ValueError("no question is open")
-            choice = choice if question is None else question
-            question = self.open
+    def close(self, question: Question, choice: str | None) -> Answer:
+        """Record the answer to a question that was asked."""
         answer = self.given[question.id] = Answer(question, choice, self.asked[question.id].position)
         if self.open is question:
             self.open = None

@@ -8,8 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, field, replace
-from operator import attrgetter
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final, Literal
 
@@ -19,7 +18,6 @@ from app.learning.lessons.figures import Figure
 from app.learning.lessons.questions.base import Question
 from app.learning.lessons.questions.repair import Repair
 from app.learning.lessons.revision import Revision
-from raft_core.earlier_names import accept_earlier_arguments
 
 Mode = Literal["eventually", "always", "never"]
 MODES: Final[tuple[Mode, ...]] = ("eventually", "always", "never")
@@ -173,33 +171,6 @@ class Step:
     def moves(self) -> tuple[str, ...]:
         """The moves that the lab offers, if the step is played in turns."""
         return self.task.moves if isinstance(self.task, InTurns) else ()
-
-
-def _group_earlier_fields(args: tuple[Any, ...], kwargs: dict[str, Any]) -> dict[str, Any]:
-    """Convert the arguments of a call that was written for the released `Step`, which had no parts."""
-    later = ("pace", "shows", "begins_us", "claims", "views", "targets", "gestures", "solution")
-    given = dict(zip((*Step.__match_args__[:12], *later), args, strict=False), **kwargs)
-    for part, blank in (("playback", Playback()), ("layout", StepLayout())):
-        if values := {name: given.pop(name) for name in blank.__match_args__ if name in given}:
-            given[part] = replace(given.get(part, blank), **values)
-    if (solution := given.pop("solution", None)) is not None:
-        task = given.get("task")
-        other = OpenEnded(solution) if solution else Guided()
-        given["task"] = replace(task, solution=solution) if isinstance(task, InTurns) else other
-    return given
-
-
-# Programs that were written for a release pass and read the fields of these parts directly.
-accept_earlier_arguments(Step, _group_earlier_fields)
-for _path in (
-    "playback.pace",
-    "playback.begins_us",
-    "layout.shows",
-    "layout.views",
-    "layout.targets",
-    "layout.gestures",
-):
-    setattr(Step, _path.partition(".")[2], property(attrgetter(_path)))
 
 
 @dataclass(slots=True, frozen=True)

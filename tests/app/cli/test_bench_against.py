@@ -13,6 +13,7 @@ from app.cli.benchmarks import against
 from app.cli.benchmarks.against import HERE, NoRevisionError, check_out
 from app.cli.benchmarks.measurer import Measurer
 from app.cli.benchmarks.workloads import WORKLOADS
+from tests.app.released_data import RELEASES
 from tools.bench.load.against import compare
 from tools.bench.load.measures import Options
 from tools.bench.server import server
@@ -34,9 +35,9 @@ def test_each_workload_has_a_ratio(monkeypatch: pytest.MonkeyPatch, capsys: pyte
 
 @pytest.mark.slow
 @needs_git
-def test_first_release_runs_every_workload(tmp_path: Path) -> None:
+def test_previous_release_runs_every_workload(tmp_path: Path) -> None:
     try:
-        check_out("695e81e", tmp_path)
+        check_out(RELEASES[-1], tmp_path)
     except NoRevisionError:
         pytest.skip("needs the history of the project")
     with Measurer("app.cli.benchmarks.workloads", tmp_path) as release:

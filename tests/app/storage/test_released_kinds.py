@@ -1,17 +1,22 @@
 """The kinds and fields of the journal's records are stored names, so none may be renamed or removed.
 
-`tests/project/test_public_api.py` checks that today's declarations accept what each release's list names. These tests
-check that the lists are complete. `test_unknown_names.py` checks the names within a field, and
-`test_released_records.py` what the records mean.
+`record_kinds.txt` has a line for every form that a kind has had: its stream, its name and its fields. An optional field
+ends with `=`. `test_unknown_names.py` checks the names within a field, and `test_released_records.py` what the records
+mean.
 """
 
 import asyncio
+import inspect
 import json
 import logging
+import re
 import sqlite3
+import sys
 from collections import defaultdict
 from contextlib import closing
 from dataclasses import fields
+from importlib import import_module
+from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
@@ -23,8 +28,8 @@ from app.teaching.event_log.log import EventLog
 from app.teaching.lectures.records import LECTURE_STREAM, VoteCast
 from app.teaching.lectures.state import LectureState
 from tests.app.released_data import RELEASES
-from tools.public_api import find_streams, read_released
 
+KINDS = Path(__file__).with_name("record_kinds.txt")
 IN_MEMORY = "An erasure rewrites the stream, and applies this record only in memory."
 REPLACED = "Only releases before 0.5.0 wrote it, and later ones replace it with `list_removed` when they start."
 BEFORE_COURSES = "Only `736d5e8` wrote it, for homework on a platform. tests/lti/test_upgrade.py has such records."
@@ -63,7 +68,17 @@ def name_of(record):
 
 
 def declared_types():
-    return {f"{name} {kind}": each for name, stream in find_streams().items() for kind, each in stream.types.items()}
+    import_module("app.server.application")
+    modules = [module for name, module in sys.modules.items() if name.startswith("app.")]
+    streams = [each for module in modules for each in vars(module).values() if isinstance(each, StreamType)]
+    return {
+        f"{stream.prefix.removesuffix(':')} {kind}": each for stream in streams for kind, each in stream.types.items()
+    }
+
+
+def listed_forms():
+    lines = KINDS.read_text(encoding="utf-8").splitlines()
+    return [(name, re.findall(r"\w+=?", rest)) for name, _, rest in (line.partition("(") for line in lines)]
 
 
 @pytest.fixture(scope="module")
@@ -72,14 +87,20 @@ def stored(tmp_path_factory):
     return [record for release in RELEASES for record in read_journal(release, folder)]
 
 
-def test_every_declared_kind_and_field_is_in_a_list():
+def test_every_declared_kind_and_field_is_listed():
     listed = defaultdict(set)
-    for api in read_released().values():
-        for name, signature in api.items():
-            if name.startswith("record "):
-                listed[name.removeprefix("record ")] |= {each.removesuffix("=") for each in signature.named}
+    for name, form in listed_forms():
+        listed[name] |= {each.removesuffix("=") for each in form}
     declared = {name: {each.name for each in fields(typed)} for name, typed in declared_types().items()}
-    assert declared == listed, "add what is new to tests/project/public_api.txt, followed by `  # next`"
+    assert declared == listed, f"add a line to {KINDS.name} for each new kind or field, and keep the other lines"
+
+
+def test_a_field_is_required_only_if_every_listed_form_requires_it():
+    types = declared_types()
+    for name, form in listed_forms():
+        parameters = inspect.signature(types[name]).parameters.values()
+        required = {each.name for each in parameters if each.default is each.empty}
+        assert required <= set(form), f"{name} needs a default for what earlier records lack"
 
 
 def test_every_kind_belongs_to_a_stream():

@@ -65,8 +65,7 @@ class Presenter:
         self.viewer = viewer
         self.sent: dict[int, float] = {}
         self._numbers = itertools.count(1)
-        # The oldest releases, which `--against` can start, do not know the field.
-        viewer.line.send(type="play", speed=1.0, **({"auto": True} if auto else {}))
+        viewer.line.send(type="play", speed=1.0, auto=auto)
 
     def act(self) -> None:
         """Send the next intervention."""

@@ -22,13 +22,11 @@ from app.teaching.lectures.snapshot import earlier_scene, snapshot_of
 from app.teaching.roster.names import read_title
 from app.teaching.routes.lectures.problems import demonstrations_router, problems_router
 from app.teaching.routes.lectures.requests import (
-    NO_STORE,
     AnswerRequest,
     ClosedVoteRequest,
     CloseVoteRequest,
     ControlRequest,
     CustomQuestionRequest,
-    EmptyRequest,
     ExploreRequest,
     HandRequest,
     LectureAuth,
@@ -38,6 +36,7 @@ from app.teaching.routes.lectures.requests import (
     UpdateLectureRequest,
     new_room,
 )
+from app.teaching.routes.requests import NO_STORE, EmptyRequest
 
 
 def lecture_router(context: Context, lectures: LectureRegistry) -> APIRouter:

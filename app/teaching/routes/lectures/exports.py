@@ -15,11 +15,8 @@ from app.teaching.lectures.actions import PRESENTING
 from app.teaching.lectures.archive import archive
 from app.teaching.lectures.gradebook import grades, grading_of
 from app.teaching.lectures.registry import LectureRegistry
-from app.teaching.routes.lectures.requests import (
-    NO_STORE,
-    EmptyRequest,
-    LectureAuth,
-)
+from app.teaching.routes.lectures.requests import LectureAuth
+from app.teaching.routes.requests import NO_STORE, EmptyRequest
 from app.teaching.routes.single_assignment import roster_router
 
 

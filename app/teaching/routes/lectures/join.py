@@ -19,10 +19,7 @@ from app.teaching.lectures.registry import INSTRUCTOR_S, Joined, LectureRegistry
 from app.teaching.roster.names import read_name, read_title
 from app.teaching.roster.upload import as_table, read_upload
 from app.teaching.routes.lectures.requests import (
-    MAX_TABLE_BYTES,
-    NO_STORE,
     CreateLectureRequest,
-    EmptyRequest,
     JoinRequest,
     LectureAuth,
     SignInRequest,
@@ -30,7 +27,7 @@ from app.teaching.routes.lectures.requests import (
     new_room,
 )
 from app.teaching.routes.qr_codes import qr_response
-from app.teaching.routes.requests import CodeRequest, QrCodeRequest
+from app.teaching.routes.requests import MAX_TABLE_BYTES, NO_STORE, CodeRequest, EmptyRequest, QrCodeRequest
 
 MAX_LISTS: Final = 10
 

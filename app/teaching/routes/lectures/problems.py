@@ -16,7 +16,8 @@ from app.teaching.lectures import demonstrations, problems
 from app.teaching.lectures.actions import PRESENTING
 from app.teaching.lectures.asked import grades_problems
 from app.teaching.lectures.registry import LectureRegistry
-from app.teaching.routes.lectures.requests import NO_STORE, Body, EmptyRequest, LectureAuth
+from app.teaching.routes.lectures.requests import LectureAuth
+from app.teaching.routes.requests import NO_STORE, Body, EmptyRequest
 from raft_core.sim.scenario import LESSON_EDITION
 
 

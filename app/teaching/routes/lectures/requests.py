@@ -20,10 +20,7 @@ from app.teaching.lectures.registry import LectureRegistry
 from app.teaching.lectures.session import LectureSession
 from app.teaching.lectures.state import Member
 from app.teaching.lectures.voting import MAX_OPTIONS, MAX_TEXT_LENGTH
-from app.teaching.routes.requests import MAX_TABLE_BYTES, NO_STORE, Auth, Body, CodeRequest, EmptyRequest, QrCodeRequest
-
-# These moved to `app.teaching.routes.requests`, and released code imports them from here.
-__all__ = ["MAX_TABLE_BYTES", "NO_STORE", "Body", "CodeRequest", "EmptyRequest", "QrCodeRequest"]
+from app.teaching.routes.requests import Auth, Body
 
 
 class SignInRequest(Body):

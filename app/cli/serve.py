@@ -54,7 +54,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 def _add_flags(parser: argparse.ArgumentParser) -> None:
     """Add a flag for each setting. `Settings` validates the values."""
-    from app.common.settings import RENAMED, Settings, flag_of
+    from app.common.settings import Settings, flag_of
 
     group = parser.add_argument_group("settings")
     for name, field in Settings.model_fields.items():
@@ -65,13 +65,6 @@ def _add_flags(parser: argparse.ArgumentParser) -> None:
             group.add_argument(flag_of(name), dest=name, metavar="DIR", action="append", help=says)
         else:
             group.add_argument(flag_of(name), dest=name, metavar=_metavar(name, field.annotation), help=says)
-    for earlier, name in RENAMED.items():
-        group.add_argument(
-            flag_of(earlier),
-            dest=name,
-            action=argparse.BooleanOptionalAction,
-            help=f"the earlier name of {flag_of(name)}",
-        )
 
 
 def _default(value: object) -> str:

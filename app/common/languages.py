@@ -90,13 +90,9 @@ class Words:
         return translation if made_from == english else None
 
     def in_steps(self) -> dict[str, str]:
-        """Return the translations of the texts in steps, by key and, for older clients, by their English."""
-        found: dict[str, str] = {}
-        for text in (text for area in IN_STEPS for text in area.all()):
-            translation = self._translation(text.key, text.english)
-            if translation is not None:
-                found |= {text.key: translation, text.english: translation}
-        return found
+        """Return the translations of the texts in steps, by key."""
+        found = {text.key: self._translation(text.key, text.english) for area in IN_STEPS for text in area.all()}
+        return {key: translation for key, translation in found.items() if translation is not None}
 
     def of_events(self) -> dict[str, str]:
         """Return the templates that describe events, by key."""
@@ -117,11 +113,10 @@ ENGLISH: Final = Words(ENGLISH_TAG, "English")
 class Languages:
     """All available languages, with English first."""
 
-    def __init__(self, *folders: Path) -> None:
-        """Read every `<tag>.po` from the first folder that has it. Raise ValueError for an invalid catalogue."""
+    def __init__(self, folder: Path) -> None:
+        """Read every `<tag>.po` in a folder. Raise ValueError for an invalid catalogue."""
         self._all = {ENGLISH_TAG: ENGLISH}
-        paths = {path.name: path for folder in reversed(folders) for path in folder.glob("*.po")}
-        for _, path in sorted(paths.items()):
+        for path in sorted(folder.glob("*.po")):
             words = read_words(path)
             self._all[words.tag] = words
 
@@ -168,8 +163,8 @@ class Languages:
 
 @cache
 def load_languages() -> Languages:
-    """Return the installed languages. Up to 0.9.0, operators added their catalogues to `templates/words`."""
-    return Languages(data_folder("locales"), data_folder("templates") / "words")
+    """Return the installed languages."""
+    return Languages(data_folder("locales"))
 
 
 def accepted_languages(accepted: str) -> list[str]:

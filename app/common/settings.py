@@ -12,12 +12,10 @@ from ipaddress import ip_network
 from pathlib import Path
 from typing import Any, Final
 
-from pydantic import BaseModel, ConfigDict, Field, ValidationError, ValidationInfo, field_validator, model_validator
+from pydantic import BaseModel, ConfigDict, Field, ValidationError, ValidationInfo, field_validator
 
 from raft_core.text import TextError, text_of
 
-RENAMED: Final[Mapping[str, str]] = {"replace_course": "only_lessons_dir"}
-"""The current name of each renamed setting. Flags, variables and files may use either name."""
 PREFIX: Final = "ORBITAL_"
 CONFIG: Final = "config"
 """The option that selects the settings file (--config, ORBITAL_CONFIG). It cannot be set in the file itself."""
@@ -176,19 +174,9 @@ class Settings(BaseModel):
         return GRADE_DAYS if self.class_days == CLASS_DAYS else self.class_days
 
     @property
-    def replace_course(self) -> bool:
-        """The earlier name of `only_lessons_dir`."""
-        return self.only_lessons_dir
-
-    @property
     def lesson_folders(self) -> tuple[Path, ...]:
         """The lesson folders other than the built-in course."""
         return tuple(map(Path, str(self.lessons_dir).split(os.pathsep))) if self.lessons_dir is not None else ()
-
-    @model_validator(mode="before")
-    @classmethod
-    def _accept_earlier_names(cls, given: dict[str, object]) -> dict[str, object]:
-        return {RENAMED.get(name, name): value for name, value in given.items()}
 
     @field_validator("origins", "embed_origins", "trusted_proxies", mode="before")
     @classmethod
@@ -289,13 +277,11 @@ def read_sources(environment: Mapping[str, str] = os.environ, **flags: object) -
     file = flags.get(CONFIG) or environment.get(PREFIX + CONFIG.upper())
     given = _read_file(Path(str(file))) if file else {}
     origins = {field: f"{file}: {field}" for field in given}
-    fields = {**RENAMED, **{field: field for field in Settings.model_fields}}
-    for name, field in fields.items():
-        if (variable := PREFIX + name.upper()) in environment:
+    for field in Settings.model_fields:
+        if (variable := PREFIX + field.upper()) in environment:
             given[field], origins[field] = environment[variable], variable
-    for name, field in fields.items():
-        if flags.get(name) is not None:
-            given[field], origins[field] = flags[name], flag_of(name)
+        if flags.get(field) is not None:
+            given[field], origins[field] = flags[field], flag_of(field)
     try:
         return Sources(Settings(**given), origins)
     except ValidationError as error:
@@ -326,7 +312,6 @@ def _read_file(path: Path) -> dict[str, Any]:
     for written, value in found.items():
         # Also accept the spellings of flags (dashes) and environment variables (upper case).
         key = written.lower().replace("-", "_")
-        key = RENAMED.get(key, key)
         if key not in Settings.model_fields:
             near = get_close_matches(key, Settings.model_fields, 1)
             legal = f"did you mean {near[0]}?" if near else f"legal keys are {', '.join(Settings.model_fields)}"

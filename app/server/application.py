@@ -77,7 +77,6 @@ from app.teaching.routes.homework.problems import homework_problems_router
 from app.teaching.routes.lectures import control, exports, join
 from app.teaching.routes.lectures.pages import lecture_pages_router
 from app.teaching.routes.lectures.socket import lecture_socket_router
-from app.teaching.routes.legacy import ROUTERS as LEGACY_ROUTERS
 from app.teaching.routes.lti import ROUTERS as LTI_ROUTERS
 from app.teaching.routes.scenario_access import ScenarioAccess
 from app.teaching.routes.tables import tables_router
@@ -264,7 +263,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield session_router(context)
     for router in (*join.ROUTERS, *control.ROUTERS, *exports.ROUTERS, lecture_socket_router):
         yield router(context, context.lectures)
-    for each in (*student.ROUTERS, *instructor.ROUTERS, *COURSE_ROUTERS, *LTI_ROUTERS, *LEGACY_ROUTERS):
+    for each in (*student.ROUTERS, *instructor.ROUTERS, *COURSE_ROUTERS, *LTI_ROUTERS):
         yield each(context)
     yield socket_router(context)
     yield pages_router(context)

@@ -186,6 +186,25 @@ def forget_room(served: Served, identity: str) -> None:
     asyncio.run_coroutine_threadsafe(rooms.forget(rooms.find(identity)), loop).result(10)
 
 
+def course_path(staff: Person, path: str) -> str:
+    """Return the API path of the course of the class or homework at `path`."""
+    return "/api" + staff.client.get(f"{path}/grades").headers["location"].removesuffix("#gradebook")
+
+
+def set_weights(staff: Person, path: str, **weights: float) -> None:
+    """Replace the weights of the class or homework at `path`."""
+    course = course_path(staff, path)
+    (found,) = [each for each in staff.ask("GET", course)["assignments"] if path.endswith(f"/{each['target']}")]
+    staff.ask("PATCH", f"{course}/assignments/{found['id']}", {"weights": dict.fromkeys(found["weights"]) | weights})
+
+
+def set_roster(staff: Person, path: str, text: str, **more: object) -> Frame:
+    """Upload the roster of the class or homework at `path`, and return the list that it then has."""
+    staff.ask("PUT", f"{course_path(staff, path)}/roster", {"text": text, **more})
+    listed: Frame = staff.ask("GET", f"{path}/list")
+    return listed
+
+
 def delete_on_request(who: Person, staff: Person, path: str) -> None:
     """Ask for the deletion of a student's work in the class or homework at `path`, and approve it."""
     who.ask("POST", f"{path}/forget", {}, 202)

@@ -34,13 +34,9 @@ SECRETS = ("ada@example.edu", "A private comment")
 C, K, H, U = "/api/courses/{}", "/api/classes/{}", "/api/homework/{}", "/api/uploads/{}"
 GRADING = {
     "POST {}/grades": (STAFF, {"form": "totals"}),
-    "PUT {}/weights": (STAFF, {"total": 15}),
-    "PATCH {}/weights": (STAFF, {"total": 15}),
     "GET {}/retention": (STAFF,),
     "GET {}/grades": (STAFF,),
     "GET {}/list": (STAFF,),
-    "PUT {}/list": (STAFF, {"text": ""}),
-    "DELETE {}/members/{}/request": (STAFF,),
     "PUT {}/members/{}/entry": (STAFF, {"entry": None}),
 }
 GRADED_PROBLEMS = {
@@ -164,7 +160,6 @@ ROUTES = {
     **below(H, GRADED_PROBLEMS),
     f"GET {H}/results": (STAFF,),
     f"PATCH {H}": (STAFF, {"title": "Renamed"}),
-    f"POST {H}/scores": (STAFF,),
     f"GET {H}/handed-in": (STAFF,),
     f"GET {H}/autograder": (KEY,),
     f"POST {H}/members/{{}}/link": (STAFF,),

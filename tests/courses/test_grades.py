@@ -5,7 +5,7 @@ import re
 import pytest
 
 from app.teaching.courses.kinds.homework import HomeworkKind
-from tests.app.classmates import act, ask_class, person, vote
+from tests.app.classmates import act, ask_class, person, set_weights, vote
 from tests.app.graded import parts_of, right, spy_on_keys, wrong
 from tests.app.homework import enter, scores
 from tests.courses.term import DAY, in_days, seat_in
@@ -49,10 +49,10 @@ def test_changed_weights_and_dates_regrade(term):
     assert (term.grade(ada, homework)["points"], term.grade(ada, homework)["late"]) == (0.5, 2)
     assert term.column()["Ben Stone"] == "missing"
 
-    # The homework's own routes change the assignment, so that the two cannot disagree.
+    # The homework's own route changes the assignment, so that the two cannot disagree.
     path = f"/api/homework/{homework['target']}"
     term.owner.ask("PATCH", path, {"late_per_day": 10})
-    term.owner.ask("PUT", f"{path}/weights", {"questions": 5, "goals": 0})
+    set_weights(term.owner, path, questions=5, goals=0)
     grade = term.grade(ada, homework)
     assert (grade["points"], grade["assignment"]["weights"]) == (4, {"goals": 0, "questions": 5})
     assert scores(term.owner, {"homework": homework["target"]}) == {"Ada Lovelace": 4}

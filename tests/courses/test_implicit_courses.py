@@ -4,7 +4,7 @@ import pytest
 
 from app.teaching.courses.export_columns import share_correction
 from app.teaching.courses.kind import Marks
-from tests.app.classmates import instructor, person, presenter, student
+from tests.app.classmates import instructor, person, presenter, set_roster, set_weights, student
 from tests.app.homework import begin, enter, grades, hand_in, set_homework, work
 from tests.courses.term import ROSTER, Term, in_days, move
 from tests.courses.test_crashes import crash_after
@@ -70,9 +70,9 @@ def test_corrections_and_excuses_reach_the_student_and_the_exports(homework):
     assert "for 2 students aren't included" in grades(term.owner, homework, "totals")["notes"][0]
 
 
-def test_the_earlier_routes_record_the_old_scores(homework):
+def test_a_change_of_weights_records_the_old_scores(homework):
     homework, term, _ = homework
-    term.owner.ask("PATCH", f"/api/homework/{homework['homework']}/weights", {"problems": 0, "total": 30})
+    set_weights(term.owner, f"/api/homework/{homework['homework']}", problems=0, total=30)
     assert [(each["before"][0], each["after"][0]) for each in term.history()[0]["effects"]] == [(2, 4), (2, 4)]
 
 
@@ -108,10 +108,11 @@ def test_a_wrong_roster_can_be_replaced_by_the_right_one(homework):
     homework, term, _ = homework
     adjust(term, "Ada Lovelace", "correction", points=7, comment="")
     before = term.column()
-    for text in ("Name,ID\nGrace Hopper,X1\n", "", ROSTER):
-        term.owner.ask("PUT", f"/api/homework/{homework['homework']}/list", {"text": text})
+    for text in ("Name,ID\nGrace Hopper,X1\n", ROSTER):
+        set_roster(term.owner, f"/api/homework/{homework['homework']}", text, drop=True)
         assert term.column()["Ada Lovelace"] == 7
-    assert term.column() == before
+    assert term.column() == before | {"Grace Hopper": "none"}
+    assert [name for name, row in term.rows().items() if row["dropped"]] == ["Benny", "Grace Hopper"]
 
 
 def test_deleting_a_member_or_the_lecture_leaves_nothing_in_the_course(serve):
@@ -154,7 +155,7 @@ def test_a_move_keeps_adjustments_and_changes_even_if_the_server_dies(homework, 
     adjust(source, "Ada Lovelace", "correction", points=15, comment="")
     adjust(source, "Ben Stone", "excuse", reason="Ill")
     adjust(source, "Benny", "extension", due=in_days(30))
-    source.owner.ask("PATCH", f"/api/homework/{homework['homework']}/weights", {"total": 150})
+    source.change(source.owner.ask("GET", source.path)["assignments"][0], weights={"total": 150})
     ada.ask("POST", f"/api/homework/{homework['homework']}/forget", {}, 202)
     column, term = source.column(), Term.create(source.served, source.admin)
     crash_after(term, "adopted")
@@ -172,7 +173,7 @@ def test_a_move_keeps_adjustments_and_changes_even_if_the_server_dies(homework, 
 
 def explore(owner, name, **more):
     """Join a lecture, and earn 2 points alone."""
-    owner.ask("PUT", f"{owner.path}/weights", {})
+    set_weights(owner, owner.path)
     who = person(owner.served)
     who.course = who.ask("POST", "/api/classes/join", {"code": owner.course["code"], "name": name, **more}, 201)
     work(who.enter(who.ask("POST", f"{who.path}/explore", {}, 201)["seat"]))
@@ -182,17 +183,17 @@ def explore(owner, name, **more):
 @pytest.mark.parametrize("picked", [False, True])
 def test_points_keep_their_name_when_swapped_ids_are_put_right(serve, picked):
     owner, term = start_lecture(serve())
-    owner.ask("PUT", f"{owner.path}/list", {"text": "Name,ID\nAda Lovelace,S2\nBen Stone,S1\n"})
+    set_roster(owner, owner.path, "Name,ID\nAda Lovelace,S2\nBen Stone,S1\n")
     explore(owner, "Ada Lovelace", picked=picked)
-    for text in ("", "Name,ID\nBen Stone,S2\nAda Lovelace,S1\n"):
-        listed = owner.ask("PUT", f"{owner.path}/list", {"text": text})
+    for name, sis_id in (("Ada Lovelace", "S9"), ("Ben Stone", "S2"), ("Ada Lovelace", "S1")):
+        owner.ask("PATCH", f"{term.path}/students/{term.rows()[name]['id']}", {"sis_id": sis_id})
     assert term.column() == {"Ada Lovelace": 2, "Ben Stone": "none"}
-    assert [each["entry"] for each in listed["entries"]] == ["S2", "S1"]
+    assert [each["entry"] for each in owner.ask("GET", f"{owner.path}/list")["entries"]] == ["S1", "S2"]
 
 
 def test_an_approved_request_deletes_only_the_member_who_asked(serve):
     owner, term = start_lecture(serve())
-    owner.ask("PUT", f"{owner.path}/list", {"text": ROSTER})
+    set_roster(owner, owner.path, ROSTER)
     explore(owner, "Ada Lovelace", picked=True)
     for who in (explore(owner, "Ada Lovelace", picked=True), explore(owner, "Zelda")):
         who.ask("POST", f"{who.path}/forget", {}, 202)
@@ -207,7 +208,7 @@ def test_an_approved_request_deletes_only_the_member_who_asked(serve):
 
 def test_a_correction_and_a_request_follow_their_member(serve):
     owner, term = start_lecture(serve())
-    owner.ask("PUT", f"{owner.path}/list", {"text": "Name,ID\nBen Stone,S2\n"})
+    set_roster(owner, owner.path, "Name,ID\nBen Stone,S2\n")
     benny = explore(owner, "Benny")
     adjust(term, "Benny", "correction", points=7, comment="")
     benny.ask("POST", f"{benny.path}/forget", {}, 202)
@@ -240,20 +241,19 @@ def test_an_interrupted_deletion_is_finished(serve):
     assert stored_text(term.served) == "{}"
 
 
-@pytest.mark.parametrize("route", ["list", "roster"])
-def test_a_link_takes_effect_when_its_id_joins_the_roster(homework, route):
+def test_a_link_takes_effect_when_its_id_joins_the_roster(homework):
     homework, term, _ = homework
     path = f"/api/homework/{homework['homework']}"
     (benny,) = term.owner.ask("GET", f"{path}/list")["members"]
     term.owner.ask("PUT", f"{path}/members/{benny['member']}/entry", {"entry": "S9"})
     text = f"{ROSTER}Benedict Late,S9,late@example.edu\n"
-    term.owner.ask("PUT", f"{path}/list" if route == "list" else f"{term.path}/roster", {"text": text})
+    term.owner.ask("PUT", f"{term.path}/roster", {"text": text})
     assert (term.column()["Benedict Late"], term.column().get("Benny")) == (2, None)
 
 
 def test_each_lesson_of_a_lecture_is_exported_with_corrections_excuses_and_feedback(serve):
     owner = presenter(serve(), students=ROSTER)
-    owner.ask("PUT", f"{owner.path}/weights", {})
+    set_weights(owner, owner.path)
     for who in (student(owner, name) for name in ("Ada Lovelace", "Ben Stone")):
         work(who.enter(who.ask("POST", f"{who.path}/explore", {}, 201)["seat"]))
     owner.ask("POST", f"{owner.path}/room", {"lesson": "capstone"})

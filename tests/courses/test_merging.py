@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.app.classmates import person, presenter, student
+from tests.app.classmates import person, presenter, set_weights, student
 from tests.app.graded import right, spy_on_keys, wrong
 from tests.app.homework import work
 from tests.courses.term import ROSTER, Term
@@ -59,7 +59,7 @@ def test_work_of_every_kind_moves_and_can_be_continued(serve, monkeypatch):
 @pytest.mark.parametrize("has_staff", [False, True])
 def test_a_nickname_in_a_lecture_is_merged_into_the_listed_student(serve, has_staff):
     owner = presenter(serve(), students=ROSTER)
-    owner.ask("PUT", f"{owner.path}/weights", {})
+    set_weights(owner, owner.path)
     benny, term = student(owner, "Benny"), Term.of(owner, owner.path)
     work(benny.enter(benny.ask("POST", f"{benny.path}/explore", {}, 201)["seat"]))
     owner.ask("POST", f"{owner.path}/end", {})

@@ -12,24 +12,24 @@ pytestmark = pytest.mark.slow
 
 
 def listed(document):
-    return [(each["name"], each["before"], each["after"]) for each in document["losses"]]
+    return [(each["name"], each["before"], each["after"]) for each in document["effects"] if each["is_loss"]]
 
 
-def test_import_waits_until_exactly_its_losses_are_accepted(serve):
+def test_import_waits_until_exactly_its_effects_are_accepted(serve):
     project = Project(serve(), options={"stages": ["talk"], "trust_reports": False})
     term, path = project.term, f"{project.path}/scores"
     ada, ben = map(term.join, ("Ada Lovelace", "Ben Stone"))
     for student in (ada, ben):
         project.hand_in(student, report("talk"), STARTER)
-    term.owner.ask("POST", path, {"text": project.scores(80), "accepted_losses": ""})
+    term.owner.ask("POST", path, {"text": project.scores(80)})
     term.owner.ask("PUT", f"{term.grade_path(project.assignment, ben)}/correction", {"points": 90})
-    body = {"text": project.scores(10), "accepted_losses": ""}
+    body = {"text": project.scores(10), "accepted_effects": ""}
     preview = term.owner.ask("POST", path, body, 409)
     assert (listed(preview), project.grade(ada)[0]) == ([("Ada Lovelace", [80, 100], [10, 100])], 80)
 
     term.owner.ask("PUT", f"{term.grade_path(project.assignment, ben)}/correction", {"points": None})
-    preview = term.owner.ask("POST", path, body | {"accepted_losses": preview["digest"]}, 409)
-    term.owner.ask("POST", path, body | {"accepted_losses": preview["digest"]})
+    preview = term.owner.ask("POST", path, body | {"accepted_effects": preview["digest"]}, 409)
+    term.owner.ask("POST", path, body | {"accepted_effects": preview["digest"]})
     assert (project.grade(ada)[0], project.grade(ben)[0]) == (10, 10)
     assert listed(term.history()[0]) == listed(preview)
     assert listed(term.history(student=ben.id)[0]) == [("Ben Stone", [80, 100], [10, 100])]
@@ -63,9 +63,9 @@ def test_change_that_raises_scores_is_previewed_and_recorded(term):
     assert apply_previewed(term, "PATCH", path, {"weights": {"problems": 0}}) == raised
     assert term.history()[0]["losses"] == []
 
-    # Programs that ask for no preview, or only for that of losses, are not stopped, and the old scores are kept too.
+    # Programs that ask for no preview are not stopped, and the old scores are kept too.
     term.change(homework, weights={"problems": 80})
-    term.change(homework, weights={"problems": 0}, accepted_losses="")
+    term.change(homework, weights={"problems": 0})
     assert described(term.history()[0]) == raised
     term.change(homework, title="Elections", due=in_days(3), accepted_effects="")
 
@@ -168,7 +168,7 @@ def lecture(term):
 
 
 def test_preview_of_a_lectures_weights_grades_it_without_saving(term, lecture):
-    change = {"weights": {"participation": None}, "accepted_losses": ""}
+    change = {"weights": {"participation": None}, "accepted_effects": ""}
     preview = term.owner.ask("PATCH", f"{term.path}/assignments/{lecture[0]['id']}", change, 409)
     assert listed(preview) == [("Wei Wang (S4)", [5, 10], [0, 10])]
     assert term.column()["Wei Wang (S4)"] == 5

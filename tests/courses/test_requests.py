@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.app.classmates import instructor, presenter, student, vote
+from tests.app.classmates import course_path, instructor, presenter, student, vote
 from tests.app.homework import begin, enter, grades, set_homework
 
 ALL_WORK = {"kind": "delete_work"}
@@ -78,7 +78,9 @@ def test_instructor_decides_in_homework_and_classes_outside_a_course(serve):
     vote(ben.enter(), "stands")
     for staff, who, path in ((teacher, ada, f"/api/homework/{homework['homework']}"), (owner, ben, owner.path)):
         assert who.ask("POST", f"{path}/forget", {}, 202) == {"requested": True}
-        (request,) = staff.ask("POST", f"{path}/grades", {"form": "totals"})["requests"]
-        staff.ask("DELETE", f"{path}/members/{request['member']}/request")
+        assert len(staff.ask("POST", f"{path}/grades", {"form": "totals"})["requests"]) == 1
+        course = course_path(staff, path)
+        (request,) = staff.ask("GET", course)["requests"]
+        staff.ask("DELETE", f"{course}/students/{request['id']}/request")
         who.ask("GET", path)
     assert grades(teacher, homework)["requests"] == []

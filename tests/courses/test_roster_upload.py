@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.app.classmates import instructor, person
+from tests.app.classmates import course_path, instructor, person
 from tests.app.homework import begin, set_homework
 from tests.courses.term import ROSTER, Term, in_days
 
@@ -91,10 +91,11 @@ def test_lists_outside_the_preview_are_checked_too(serve):
     course = {"title": "T", "owner": "N", "ends": in_days(9), "roster": twice}
     assert teacher.refused("POST", "/api/courses", course) == (422, "bad_list")
     homework = set_homework(teacher, students=ROSTER)
-    path, slipped = f"/api/homework/{homework['homework']}/list", {"text": HEADER + "Gus New,S50,ben@example.edu"}
+    path = course_path(teacher, f"/api/homework/{homework['homework']}") + "/roster"
+    slipped = {"text": HEADER + "Gus New,S50,ben@example.edu"}
     begin(served, homework, "Ben Stone")
     assert teacher.refused("PUT", path, slipped) == (422, "bad_list")
-    teacher.ask("PUT", path, {"text": HEADER + "Ben Stone,S2,stone@example.edu\nGus New,S1,"})
+    teacher.ask("PUT", path, {"text": HEADER + "Ben Stone,S2,stone@example.edu\nGus New,S50,", "drop": True})
     assert person(served).ask("POST", "/api/homework/look", {"code": homework["code"]})["names"] == ["Gus New"]
 
 
@@ -141,7 +142,7 @@ def test_each_place_is_decided_on_its_own_and_recorded(serve):
         ("Cy", "was dropped, but is in this list", True),
         ("Late", "isn't in this list", False),
     ]
-    assert save(term, text, dropped={}, accepted_losses="").json()["code"] == "losses_not_accepted"
+    assert save(term, text, dropped={}, accepted_effects="").json()["code"] == "effects_not_accepted"
     assert dropped_after(dropped={ids["Ben"]: False, ids["Ada"]: True}) == {"Cy"}
     assert dropped_after(dropped={}) == {"Ben", "Cy"}
     (change,) = term.history(student=ids["Ben"])

@@ -72,7 +72,7 @@ def test_a_permanent_refusal_is_not_repeated_and_no_private_link_is_logged(serve
     assert (row["score"]["refusal"], row["score"]["trouble"]) == ("rejected", "localhost answered 400 Bad Request")
 
     school.refuses_scores_with = 0
-    teacher.ask("POST", f"{homework_api(served)}/scores", {})
+    teacher.ask("POST", f"{assignment_api(served)}/platform/resend", {"refusal": "rejected"})
     wait_until(lambda: school.scores)
     report = school.scores[0]["comment"]
     assert httpx.get(report, timeout=120, verify=NO_CERTIFICATES).status_code == 200
@@ -220,7 +220,7 @@ def test_a_score_waits_for_staff_if_the_platform_denies_reading_grades(served, s
             wait_until(lambda: refusals(served, teacher) == ["no_column"])
             teacher.ask("POST", f"{assignment_api(served)}/platform/resend", {"refusal": "no_column"})
         wait_until(lambda: refusals(served, teacher) == ["unreadable_grade"])
-        teacher.ask("POST", f"{homework_api(served)}/scores", {})
+        teacher.ask("POST", f"{assignment_api(served)}/platform/resend", {"refusal": "rejected"})
         wait_until_sent(served)
         assert school.scores[-1]["scoreGiven"] == points - 1
         teacher.ask("POST", f"{assignment_api(served)}/platform/resend", {"refusal": "unreadable_grade"})

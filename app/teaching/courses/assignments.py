@@ -93,7 +93,7 @@ async def change_assignment(
     effects: list[Effect] = []
     if request is not None:
         assignment = course.find_assignment(identity)
-        if (request.accepted_effects, request.accepted_losses) != (None, None):
+        if request.accepted_effects is not None:
             # Grading a class takes too long to hold the lock, so the version guards against a change in the meantime.
             version = version or assignment.version
         updated = await _with_changes(courses, course, assignment, changes, version)

@@ -76,11 +76,8 @@ def name_effects(course: Course, effects: Iterable[Effect]) -> list[NamedEffect]
 
 def check_accepted(course: Course, effects: Sequence[Effect], request: PreviewedChange) -> None:
     """Raise RequestError if a request asks for a preview, and has not accepted exactly these effects."""
-    for name, listed, accepted, says in (
-        ("effects", effects, request.accepted_effects, CourseErrors.effects_not_accepted()),
-        ("losses", [*filter(is_loss, effects)], request.accepted_losses, CourseErrors.losses_not_accepted()),
-    ):
-        digest = digest_of(sorted(listed, key=lambda each: each["id"]))
-        if listed and accepted not in (None, digest):
-            details = {name: name_effects(course, listed), "digest": digest}
-            raise RequestError(f"{name}_not_accepted", says, where=f"accepted_{name}", status=409, details=details)
+    digest = digest_of(sorted(effects, key=lambda each: each["id"]))
+    if effects and request.accepted_effects not in (None, digest):
+        details = {"effects": name_effects(course, effects), "digest": digest}
+        says = CourseErrors.effects_not_accepted()
+        raise RequestError("effects_not_accepted", says, where="accepted_effects", status=409, details=details)

@@ -19,7 +19,7 @@ from app.teaching.courses.gradebook import Gradebook
 from app.teaching.courses.ownership import Ownership, ownership_of
 from app.teaching.courses.records import COURSE_STREAM, Adjustment, MembersLinked, MembersUnlinked
 from app.teaching.roster.entries import key_of
-from app.teaching.roster_files.people import Person, has_name, is_same_name
+from app.teaching.roster_files.people import is_same_name
 from app.teaching.sessions.records import MemberIdentified
 from app.teaching.sessions.registry import RunningSession
 
@@ -85,32 +85,6 @@ async def identify_member(
     async with session.lock:
         await session.log.write(MemberIdentified(member=member, entry=key))
         await link_members(owner, gradebook, [member], effects=effects, by=by)
-
-
-async def replace_list(owner: Ownership, gradebook: Gradebook, people: Sequence[Person], *, by: str) -> None:
-    """Replace the roster. Students who are not on the new one keep their work, as unlisted students."""
-    course = owner.course
-    async with course.lock:
-        found, listed = enrolment.find_entries(course, people), {}
-        for at, person in enumerate(people):
-            known = found.get(at)
-            # An unlisted student may have another person's identifier, from a list that was wrong.
-            if known is None or (
-                not known.listed and has_name(known.person) and not is_same_name(known.person, person)
-            ):
-                known = Student(enrolment.new_student_id(), person)
-            listed[known.id] = replace(known, person=person, listed=True, dropped=False)
-        students = {each.id: _unlisted(owner, each) for each in course.students.values() if each.listed} | listed
-        changed = [each for each in students.values() if each != course.students.get(each.id)]
-        await course.log.write(replace(enrolment.roster_change(course, changed, by=by), order=list(listed)))
-    await link_members(owner, gradebook)
-
-
-def _unlisted(owner: Ownership, student: Student) -> Student:
-    """Return a student who leaves the list. They keep its identifiers only if a member chose that entry."""
-    members = [*filter(None, map(owner.roster.members.get, owner.assignment.members.get(student.id, ())))]
-    was_typed = members and not any(each.picked or each.entry for each in members)
-    return replace(student, listed=False, person=members[0].person if was_typed else student.person)
 
 
 def _newly_listed(owner: Ownership) -> Iterator[str]:

@@ -56,7 +56,6 @@ class CourseErrors(Texts):
         "Somebody else changed these settings in the meantime. Nothing was saved. Reload the page to see them."
     )
     effects_not_accepted = Text("This change affects students' grades, so it must be confirmed.")
-    losses_not_accepted = Text("Students would lose points or their place, so this change must be confirmed.")
     extension_too_early = Text("An extension must end after the due date.")
     nothing_to_extend = Text("This assignment has no due date to extend.")
     already_in_course = Text("This already belongs to a course.")

@@ -11,12 +11,10 @@ from app.common.errors import RequestError, message_of
 from app.common.texts import Errors, Legal
 from app.common.wire.course.roster import TableChoices
 from app.teaching.grading.formats.tables import csv_text
-from app.teaching.roster.conflicts import find_conflicts, restore_spelling
-from app.teaching.roster.entries import Roster
 from app.teaching.roster.names import printable
 from app.teaching.roster.texts import RosterErrors
 from app.teaching.roster_files.parser import RosterError, RosterTable, RosterTexts, parse_roster
-from app.teaching.roster_files.people import Person, is_same_name, match, plain
+from app.teaching.roster_files.people import Person, plain
 from app.teaching.spreadsheets import TooManyRowsError
 
 MAX_ENTRIES: Final = 5_000
@@ -68,22 +66,6 @@ def empty_list_error() -> RequestError:
 def refuse_row(line: int, reason: str) -> RequestError:
     """Return the error for a row that cannot be accepted."""
     return _invalid(RosterErrors.refused(RosterTexts.in_line(line=line, reason=reason)), Legal.class_list())
-
-
-def read_replacement(text: str, roster: Roster, choices: TableChoices | None = None) -> list[Person]:
-    """Return the students of a list that replaces a lecture's or homework's. Raises RequestError.
-
-    It is refused if a row could take over the entry of another student who has already joined.
-    """
-    table = parse_upload(text, choices)
-    known = [roster.entries[entry].person for entry in roster.matching.holders]
-    people = number_namesakes(restore_spelling(checked_students(table), known))
-    found = match(people, known)
-    for at, conflict in find_conflicts(people, known, found).items():
-        # There is no preview in which to confirm a corrected ID, so the same name has to suffice.
-        if not (conflict.may_be_same and is_same_name(people[at], known[found[at]])):
-            raise refuse_row(list(table.students)[at], conflict.says)
-    return people
 
 
 def read_upload(text: str, choices: TableChoices | None = None) -> list[Person]:

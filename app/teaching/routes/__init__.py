@@ -1,5 +1,5 @@
 """The HTTP and WebSocket routes of lectures, homework, courses and learning platforms.
 
 Read `requests` first: it parses bodies and authorizes instructors for the subpackages `lectures`, `homework`, `courses`
-and `lti`. `legacy` has the routes that only programs for earlier versions use.
+and `lti`.
 """

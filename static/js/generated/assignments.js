@@ -41,7 +41,6 @@
  * A request to add an assignment to a course that may have students, for whom it may be overdue.
  * @typedef {object} PreviewedAssignment
  * @property {string|null} [accepted_effects]
- * @property {string|null} [accepted_losses]
  * @property {number|null} [opens]
  * @property {number|null} [due]
  * @property {number|null} [closes]
@@ -59,7 +58,6 @@
  * If `version` is given, it must still be the assignment's.
  * @typedef {object} AssignmentChange
  * @property {string|null} [accepted_effects]
- * @property {string|null} [accepted_losses]
  * @property {number|null} [opens]
  * @property {number|null} [due]
  * @property {number|null} [closes]

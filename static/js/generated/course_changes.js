@@ -6,10 +6,9 @@
  * A request that can change students' scores or places. Without `accepted_effects`, it has no preview.
  *
  * If that field is "", the request is refused if it affects a student. The error has the `effects`, and the `digest`
- * that accepts them. `accepted_losses` does the same for the `losses` among them.
+ * that accepts them.
  * @typedef {object} PreviewedChange
  * @property {string|null} [accepted_effects]
- * @property {string|null} [accepted_losses]
  */
 
 /**

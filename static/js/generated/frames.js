@@ -121,7 +121,7 @@
 /**
  * The first frame: the room and its contents. `language` is that of its lesson.
  *
- * `phrases` translates findings and reasons, by key and by English text. It is empty for English.
+ * `phrases` translates findings and reasons, by key. It is empty for English.
  * `sentences` has the template for each event in the viewer's language, by key. Its placeholders are event fields.
  * A room gets a new `life` when it is loaded again from the disk. A browser that returns from an earlier life finds in
  * `kept` the last position of each branch that is still valid; null means all of them. A run that an earlier version

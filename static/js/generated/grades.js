@@ -14,7 +14,6 @@
  * A later due date for one student. Null removes the extension. `version` is as for a correction.
  * @typedef {object} NewExtension
  * @property {string|null} [accepted_effects]
- * @property {string|null} [accepted_losses]
  * @property {number|null} due
  * @property {string} [reason]
  * @property {string|null} [version]
@@ -41,7 +40,6 @@
  * The text of a file of scores, from Gradescope or from `orbital-raft grade-projects`.
  * @typedef {object} Upload
  * @property {string|null} [accepted_effects]
- * @property {string|null} [accepted_losses]
  * @property {string} text
  */
 

@@ -49,7 +49,6 @@
  * A preview is given even if no score changes. If it says `may_be_two_people`, only `same_person` accepts it.
  * @typedef {object} StudentMerge
  * @property {string|null} [accepted_effects]
- * @property {string|null} [accepted_losses]
  * @property {string} into
  * @property {boolean} [same_person]
  */

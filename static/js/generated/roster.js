@@ -24,7 +24,6 @@
  * students who are in the roster are enrolled again.
  * @typedef {object} RosterUpload
  * @property {string|null} [accepted_effects]
- * @property {string|null} [accepted_losses]
  * @property {number|null} [header_line]
  * @property {(""|"name"|"first"|"preferred"|"last"|"id"|"login"|"email"|"canvas_id"|"role"|"status"|"participant")[]|null} [columns]
  * @property {number[]} [enrol]

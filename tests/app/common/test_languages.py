@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 
 from app.common.errors import RequestError
-from app.common.languages import ENGLISH, NAME_KEY, Languages, Words, accepted_languages, load_languages
+from app.common.languages import ENGLISH, Languages, Words, accepted_languages, load_languages
 from app.common.texts import Errors
 from app.common.wire.lectures import LectureOver
 from app.teaching.lectures.subscribers import Watcher
@@ -111,15 +111,6 @@ def test_invalid_catalogue_is_reported_with_its_file(tmp_path: Path, text: str) 
     (tmp_path / "xx.po").write_text(text, encoding="utf-8")
     with pytest.raises(ValueError, match=r"xx\.po is not a valid catalogue"):
         Languages(tmp_path)
-
-
-def test_a_catalogue_in_the_earlier_folder_loads_unless_locales_has_its_language(tmp_path: Path, monkeypatch) -> None:
-    for file in ("locales/de.po", "templates/words/de.po", "templates/words/fr.po"):
-        (tmp_path / file).parent.mkdir(parents=True, exist_ok=True)
-        text = f'{HEADER}msgctxt "{NAME_KEY}"\nmsgid "English"\nmsgstr "{file}"\n'
-        (tmp_path / file).write_text(text, encoding="utf-8")
-    monkeypatch.setattr("app.common.languages.data_folder", tmp_path.joinpath)
-    assert [words.name for words in load_languages.__wrapped__()][1:] == ["locales/de.po", "templates/words/fr.po"]
 
 
 def test_browser_translations_are_served_without_the_server_texts(client: Browser) -> None:

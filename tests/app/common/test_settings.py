@@ -172,18 +172,3 @@ def test_lesson_folders_extend_or_replace_the_course(tmp_path: Path) -> None:
     assert "the-raft-algorithm" in ids
     alone = library_of(given.model_copy(update={"only_lessons_dir": True}))
     assert [lesson.id for lesson in alone.catalogue.lessons] == ["a", "b"]
-
-
-def test_replace_course_is_accepted_as_only_lessons_dir(tmp_path, capsys):
-    config = tmp_path / "lab.toml"
-    config.write_text("replace_course = true")
-    for settings in (
-        Settings(replace_course=True),
-        read_settings({}, replace_course=True),
-        read_settings({"ORBITAL_REPLACE_COURSE": "1"}),
-        read_settings({}, config=config),
-    ):
-        assert (settings.only_lessons_dir, settings.replace_course) == (True, True)
-    assert not read_settings({"ORBITAL_ONLY_LESSONS_DIR": "1"}, replace_course=False).only_lessons_dir
-    assert main(["serve", "--replace-course", "--show-settings"]) == 0
-    assert "only_lessons_dir = true" in capsys.readouterr().out

@@ -14,7 +14,7 @@ from app.learning.judging.assignment import read_assignment, write_assignment
 from app.learning.judging.compile import assignments_of
 from app.learning.lessons.history import LessonHistory
 from app.teaching.grading.judge import Grader
-from tests.app.classmates import SCENARIO, act, instructor, person, presenter, student, vote
+from tests.app.classmates import SCENARIO, act, instructor, person, presenter, set_weights, student, vote
 from tests.catalogue import built_in_lessons
 from tests.lessons.edits import replace_in
 
@@ -84,7 +84,7 @@ def test_homework_and_classes_keep_their_revision(serve, lessons, edit) -> None:
     served = serve(lessons_dir=lessons, only_lessons_dir=True)
     teacher = presenter(served, LESSON)
     # Without weights, work that a student did alone counts too.
-    teacher.ask("PUT", f"{teacher.path}/weights", {})
+    set_weights(teacher, teacher.path)
     work(explorer(teacher))
     homework = teacher.ask("POST", "/api/homework", {"title": "Week 1", "lesson": LESSON}, 201)
     paths = teacher.path, f"/api/homework/{homework['homework']}"

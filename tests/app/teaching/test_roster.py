@@ -16,7 +16,7 @@ from app.teaching.roster.upload import MAX_ROWS, read_upload
 from app.teaching.roster_files import people as matching
 from app.teaching.roster_files.people import Person
 from app.teaching.sessions.roster_documents import attempt_notes
-from tests.app.classmates import delete_on_request, instructor, person, presenter, student, vote
+from tests.app.classmates import delete_on_request, instructor, person, presenter, set_roster, student, vote
 from tests.app.homework import begin, enter, grades, hand_in, set_homework, work
 
 NAMESAKES = "name,id\nWei Wang,S1\nWei Wang,S2\nAda Lovelace,S3\n"
@@ -104,7 +104,7 @@ def test_every_offered_name_can_be_picked(serve):
     names = offered(served, homework)
     assert names[0] == "ليلى"
     owner = presenter(served)
-    owner.ask("PUT", f"{owner.path}/list", {"text": table})
+    set_roster(owner, owner.path, table)
     for name in names:
         begin(served, homework, name)
         person(served).join(owner.course["code"], name, picked=True)

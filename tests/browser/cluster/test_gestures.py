@@ -252,7 +252,7 @@ def limited(chromium: Path, tmp_path: Path) -> Iterator[Server]:
     (place / "scenario.md").write_text(SCENARIO, encoding="utf-8")
     (place / "setup.raft").write_text("cluster S1 S2 S3\n", encoding="utf-8")
     (place / "solution.raft").write_text("cut S1-S2\n", encoding="utf-8")
-    running = Server(tmp_path, "--lessons-dir", tmp_path / "lessons", "--replace-course")
+    running = Server(tmp_path, "--lessons-dir", tmp_path / "lessons", "--only-lessons-dir")
     yield running
     running.stop()
 

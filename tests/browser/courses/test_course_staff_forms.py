@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.app.classmates import set_weights
 from tests.app.conftest import make_settings, serve  # noqa: F401 - fixtures
 from tests.app.homework import set_homework
 from tests.browser.axe import violations
@@ -167,12 +168,12 @@ def test_presenter_is_told_that_a_student_would_lose_their_grade(page, term):
 
 def test_old_tab_does_not_restore_the_settings_of_single_homework(page, term, watch):
     path, due = f"/api/homework/{set_homework(term.admin)['homework']}", in_days(20)
-    term.admin.ask("PUT", f"{path}/weights", {"total": 12, "participation": 1})
+    set_weights(term.admin, path, total=12, participation=1)
     open_as(page, Term.of(term.admin, path), term.admin)
     page.get_by_role("link", name="Edit").click()
     page.get_by_label("Title").fill("Renamed")
     term.admin.ask("PATCH", path, {"due": due})
-    term.admin.ask("PATCH", f"{path}/weights", {"total": 20})
+    set_weights(term.admin, path, total=20, participation=1)
     StaffPage(page).press("Save")
     expect(page.get_by_text("Somebody else changed these settings")).to_be_visible()
     assert "409" in watch.errors.pop()

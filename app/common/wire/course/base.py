@@ -27,8 +27,7 @@ class PreviewedChange(CourseRequest):
     """A request that can change students' scores or places. Without `accepted_effects`, it has no preview.
 
     If that field is "", the request is refused if it affects a student. The error has the `effects`, and the `digest`
-    that accepts them. `accepted_losses` does the same for the `losses` among them.
+    that accepts them.
     """
 
     accepted_effects: Line | None = None
-    accepted_losses: Line | None = None

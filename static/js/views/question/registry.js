@@ -35,10 +35,8 @@ const DEFAULTS = {
   drawBox: () => null,
 };
 
-/** @param {Pick<Question, "kind"|"repair">} question */
-export function kindOf({ kind, repair }) {
-  // The frames of 0.6.0 call both kinds of repair a design.
-  const name = kind === "design" && repair ? (repair.form ? "form" : "repair") : kind;
+/** @param {Pick<Question, "kind">} question */
+export function kindOf({ kind: name }) {
   if (!KINDS[name]) throw new Error(`The kind of question "${name}" is missing from views/question/registry.js`);
   return { ...DEFAULTS, ...KINDS[name], name };
 }

@@ -76,16 +76,6 @@ def test_only_a_client_that_asks_for_heartbeats_gets_them(serve: Serve, monkeypa
     assert "heartbeat" not in [frame["type"] for frame in earlier.seen]
 
 
-def test_a_client_that_asks_for_forecasts_gets_every_step_as_usual(serve: Serve) -> None:
-    served = serve()
-    address = served.address(served.open_room(script=FAST), resume="&forecast=1")
-    with connect(address, subprotocols=[Subprotocol(PROTOCOL)], proxy=None, open_timeout=120) as connection:
-        line = Line(connection)
-        line.send(type="step", request=1, count=20)
-        line.until_position(20)
-    assert line.positions() == list(range(1, 21))
-
-
 def test_the_reply_to_sync_follows_the_effects_of_earlier_frames(serve: Serve) -> None:
     served = serve()
     line = served.join(served.open_room(lesson="why-consensus-is-hard", scenario="the-november-storm"))

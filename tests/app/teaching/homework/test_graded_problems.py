@@ -14,7 +14,7 @@ import pytest
 
 from app.learning.practice import jobs
 from raft_core.practice import ProblemKey, Verdict, topics
-from tests.app.classmates import delete_on_request, instructor, person
+from tests.app.classmates import delete_on_request, instructor, person, set_weights
 from tests.app.graded import Solver, parts_of, right, spy_on_keys, wrong
 from tests.app.homework import begin, enter, grades, hand_in, scores, set_homework, work
 
@@ -167,15 +167,14 @@ def test_student_and_instructor_see_the_score_under_the_saved_weights(serve, key
     assert "full points need 2" in ada.who.client.get(f"{homework.path}/report").text
 
     weights = {"problems": 50, "goals": 0, "total": 40}
-    assert ada.who.refused("PUT", f"{homework.path}/weights", weights) == (403, "instructor_only")
-    homework.teacher.ask("PUT", f"{homework.path}/weights", weights)
+    set_weights(homework.teacher, homework.path, **weights)
     assert grades(homework.teacher, homework.document)["weights"] == weights
     assert homework.scores() == {"Ada": 10}
     while (points := homework.teacher.ask("GET", f"{homework.path}/results")["students"][0]["points"]) is None:
         time.sleep(0.05)
     assert (points["points"], points["possible"]) == (10, 40)
 
-    homework.teacher.ask("PUT", f"{homework.path}/weights", {})
+    set_weights(homework.teacher, homework.path)
     assert (homework.scores(), ada.progress()) == ({"Ada": 2}, {})
 
 

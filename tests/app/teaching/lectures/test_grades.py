@@ -10,7 +10,18 @@ from zipfile import ZipFile
 
 import pytest
 
-from tests.app.classmates import Person, act, ask_class, forget_room, presenter, student, vote
+from tests.app.classmates import (
+    Person,
+    act,
+    ask_class,
+    course_path,
+    forget_room,
+    presenter,
+    set_roster,
+    set_weights,
+    student,
+    vote,
+)
 
 if TYPE_CHECKING:
     from tests.app.conftest import Serve
@@ -23,7 +34,7 @@ def a_class(serve: Serve) -> tuple[Person, Person, Person]:
     """Create a class in which Ben answers correctly and meets a goal, while Ada only answers wrongly."""
     owner = presenter(serve())
     # Without weights, goals count too.
-    owner.ask("PUT", f"{owner.path}/weights", {})
+    set_weights(owner, owner.path)
     ben, ada = student(owner, "Ben Stone"), student(owner, "Ada Lovelace")
     lead, follow = owner.enter(), ada.enter()
     ask_class(lead)
@@ -73,7 +84,7 @@ def test_roster_enables_lms_exports(serve: Serve) -> None:
     owner, ben, _ = a_class(serve)
     refused = owner.ask("POST", f"{owner.path}/grades", {"form": "moodle-csv", "keep_higher": False}, 422)
     assert (refused["code"], refused["needs"]) == ("bad_grades", "identifiers")
-    listed = owner.ask("PUT", f"{owner.path}/list", {"text": LIST})
+    listed = set_roster(owner, owner.path, LIST)
     assert (listed["students"], listed["unknown"], listed["members"]) == (3, [], [])
     moodle = grades(owner, "moodle-csv", keep_higher=False)
     assert moodle["name"].endswith("-with-names-moodle.csv")
@@ -87,7 +98,7 @@ def test_roster_enables_lms_exports(serve: Serve) -> None:
     with ZipFile(BytesIO(b64decode(grades(owner, "reports")["content"]))) as reports:
         assert sorted(reports.namelist()) == ["Ada-Lovelace.html", "Ben-Stone.html"]
     assert ben.refused("POST", f"{ben.path}/grades", {"form": "totals"}) == (403, "not_allowed")
-    assert ben.refused("PUT", f"{ben.path}/list", {"text": ""}) == (403, "not_allowed")
+    assert ben.refused("PUT", f"{course_path(owner, owner.path)}/roster", {"text": ""}) == (403, "staff_only")
 
 
 @pytest.mark.slow
@@ -95,7 +106,7 @@ def test_duplicate_members_can_be_merged(serve: Serve) -> None:
     owner, ben, _ = a_class(serve)
     again = student(owner, "Benny")
     assert act(again.enter(again.explore()), "crash S5")["type"] == "accepted"
-    assert owner.ask("PUT", f"{owner.path}/list", {"text": LIST})["unknown"] == ["Benny"]
+    assert set_roster(owner, owner.path, LIST)["unknown"] == ["Benny"]
     assert [one["student"] for one in grades(owner, "totals")["students"]].count("Benny") == 1
     owner.ask("PUT", f"{owner.path}/members/{again.id}/entry", {"entry": "S1"})
     told = owner.ask("PUT", f"{owner.path}/members/{ben.id}/entry", {"entry": "S1"})
@@ -121,7 +132,7 @@ def test_duplicate_members_can_be_merged_without_a_roster(serve: Serve) -> None:
 def test_forgotten_student_stays_only_on_the_roster(serve: Serve) -> None:
     owner = presenter(serve())
     ben = student(owner, "Ben Stone")
-    owner.ask("PUT", f"{owner.path}/list", {"text": LIST})
+    set_roster(owner, owner.path, LIST)
     ben.ask("POST", f"{ben.path}/forget", {})
     journal = owner.served.context.journal
     assert journal is not None
@@ -132,7 +143,7 @@ def test_forgotten_student_stays_only_on_the_roster(serve: Serve) -> None:
 
 def test_invalid_roster_is_rejected(serve: Serve) -> None:
     owner = presenter(serve())
-    assert owner.refused("PUT", f"{owner.path}/list", {"text": "1,2\n3,4\n"}) == (422, "bad_list")
+    assert owner.refused("PUT", f"{course_path(owner, owner.path)}/roster", {"text": "1,2\n3,4\n"}) == (422, "bad_list")
 
 
 @pytest.mark.slow

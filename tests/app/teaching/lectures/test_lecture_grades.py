@@ -17,7 +17,7 @@ from app.lab.live.room import Room
 from app.lab.live.store.checkpoint_files import FOLDER as CHECKPOINTS
 from app.learning.lessons.questions.repair import Repair
 from raft_core.script import RunFor, RunUntil, Show, View, parse
-from tests.app.classmates import act, ask_class, end_of, presenter, student, vote
+from tests.app.classmates import act, ask_class, end_of, presenter, set_weights, student, vote
 from tests.app.curious import Learner
 from tests.app.graded import parts_of, right, spy_on_keys, wrong
 from tests.app.watching import ask
@@ -54,7 +54,7 @@ def test_student_who_answers_everything_correctly_gets_full_points(serve, monkey
     owner.ask("POST", f"{owner.path}/room", {"lesson": "the-raft-algorithm", "scenario": "split-votes"})
     assert totals(owner) == {"Ada": (2, 2), "Ben": (0, 2), "Cy": (0, 2)}
 
-    owner.ask("PUT", f"{owner.path}/weights", {"asked_only": 1, "goals": 0, "participation": 1})
+    set_weights(owner, owner.path, asked_only=1, goals=0, participation=1)
     assert totals(owner) == {"Ada": (4, 4), "Ben": (2, 4), "Cy": (0, 4)}
     assert totals(owner, points={"asked_only": 0, "goals": 1, "participation": 0})["Ada"] == (1, 34)
 
@@ -81,7 +81,7 @@ def test_presenter_chooses_whether_a_problem_counts_and_students_are_told(serve,
         return ada.whole()["head"]["problem"]["graded"]
 
     assert (is_shown_as_graded(True), is_shown_as_graded(False)) == (True, False)
-    owner.ask("PUT", f"{owner.path}/weights", {"asked_only": 0})
+    set_weights(owner, owner.path, asked_only=0)
     assert (is_shown_as_graded(True), owner.ask("GET", f"{owner.path}/problems")["can_grade"]) == (False, False)
 
 
@@ -313,7 +313,7 @@ def test_command_grades_an_export_as_the_dashboard_does(serve, monkeypatch, tmp_
     export, key = tmp_path / "export.zip", tmp_path / "signing.key"
     key.write_bytes(owner.served.context.signer.key)
     for weights, expected in (({}, (2, 2)), ({"participation": 1, "total": 10}, (10, 10))):
-        owner.ask("PUT", f"{owner.path}/weights", {"asked_only": 1, "goals": 0, **weights})
+        set_weights(owner, owner.path, asked_only=1, goals=0, **weights)
         export.write_bytes(owner.client.get(f"{owner.path}/traces?names=1").content)
         assert grade_export(capsys, export, "--key", key) == (totals(owner), "")
         assert totals(owner)["Ada"] == expected

@@ -104,6 +104,16 @@ class Trace:
     end: Line
     declined: tuple[Declined, ...] = ()
     skipped: Skipped = NOTHING_SKIPPED
+    engine: str = ENGINE_VERSION
+
+    @property
+    def is_from_later_release(self) -> bool:
+        """Whether the release that wrote the trace is newer than this one."""
+        return _version_numbers(self.engine) > _version_numbers(ENGINE_VERSION)
+
+
+def _version_numbers(version: str) -> list[int]:
+    return [int(number) for number in re.findall(r"[0-9]{1,9}", version)]
 
 
 def read_trace(text: str) -> Trace:
@@ -147,6 +157,7 @@ def read_trace(text: str) -> Trace:
         body[-1][1],
         _declined(*body[-1]),
         _skipped(*body[-1]),
+        engine=lines[0][1]["engine"],
     )
 
 
@@ -169,9 +180,9 @@ def read_header(first_line: str) -> Header | None:
 
 def _whose(line: Line) -> Header:
     given_until = _optional(1, line, "given_until")
+    # In traces of 0.10.0 and 0.11.0, `revision` may name an earlier one with the same scenario.
     named, own = _revision(line, "revision"), _revision(line, "own_revision")
-    revision, earlier = (own, named) if own else (named, "")
-    return Header(line["lesson"], line["participant"], line["room"], line["created"], given_until, revision, earlier)
+    return Header(line["lesson"], line["participant"], line["room"], line["created"], given_until, own or named)
 
 
 def _revision(line: Line, field: str) -> str:

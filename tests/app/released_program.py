@@ -1,8 +1,10 @@
 """The newest release as a program, from the repository's history."""
 
 import io
+import os
 import shutil
 import subprocess
+import sys
 from zipfile import ZipFile
 
 import pytest
@@ -25,6 +27,12 @@ def _archive(*paths):
     return ZipFile(io.BytesIO(archive.stdout))
 
 
+def list_released_files(folder):
+    """Return the paths below a folder in the newest release."""
+    with _archive(folder) as files:
+        return files.namelist()
+
+
 def read_released_file(path):
     """Return the text of a file in the newest release."""
     with _archive(path) as files:
@@ -39,3 +47,14 @@ def check_out_release(folder):
         if lesson.is_dir() and lesson.name != "revisions" and not lesson.name.endswith(LESSON):
             shutil.rmtree(lesson)
     return folder
+
+
+def build_released_autograder(folder, *options):
+    """Return the autograder that the newest release writes."""
+    checkout = check_out_release(folder)
+    out = checkout / "autograder.zip"
+    command = [sys.executable, "-m", "app.cli", "grade-package", LESSON, *options, "--out", out]
+    subprocess.run(
+        command, cwd=checkout, env=os.environ | {"PYTHONPATH": str(checkout)}, check=True, capture_output=True
+    )
+    return out.read_bytes()

@@ -22,7 +22,13 @@ def draft():
         "text": "S3 is about to crash.",
         "buttons": [dict(button) for button in BUTTONS],
         "goals": [{"text": "S3 is down", "condition": "not S3.up"}],
-        "question": {"prompt": "Will the write commit?", "is_fixed": False, "answer": 0, "options": options},
+        "question": {
+            "prompt": "Will the write commit?",
+            "is_fixed": False,
+            "answer": 0,
+            "options": options,
+            "is_ordered": False,
+        },
         "figure": None,
     }
     return {"title": "A majority", "summary": "", "setup": SETUP, "steps": [step]}

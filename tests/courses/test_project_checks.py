@@ -12,7 +12,8 @@ from pathlib import Path
 import pytest
 
 from app.cli import main
-from app.teaching.autograders.hand_ins import HandIn, read_hand_ins, write_hand_ins
+from app.common.archives import read_archive, write_archive
+from app.teaching.autograders.hand_ins import MANIFEST, HandIn, read_hand_ins, write_hand_ins
 from app.teaching.roster_files.people import Person
 from tests.app.classmates import person
 from tests.courses.projects import COMMAND, STARTER, Project, needs_isolation
@@ -176,3 +177,14 @@ def test_existing_file_of_scores_is_hidden_from_programs(tmp_path):
     scores.chmod(0o666)
     subprocess.run([*COMMAND, "grade-projects", archive, "--out", scores], check=False, capture_output=True)
     assert scores.stat().st_mode & 0o777 == 0o660
+
+
+def test_an_archive_keeps_the_late_penalties_in_either_form():
+    hand_in = HandIn("a/1", Person("Ada"), 1, kept=0.5, at_most=0.25)
+    archive = write_hand_ins(["talk"], [hand_in])
+    assert read_hand_ins(archive) == (["talk"], [hand_in])
+
+    manifest = json.loads(read_archive(archive, 10_000, 10_000)[MANIFEST])
+    (entry,) = manifest["hand_ins"]
+    manifest["shares"] = {"a/1": {name: entry.pop(name) for name in ("kept", "at_most")}}
+    assert read_hand_ins(write_archive({MANIFEST: json.dumps(manifest).encode()})) == (["talk"], [hand_in])

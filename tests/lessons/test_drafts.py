@@ -215,7 +215,6 @@ def test_a_draft_can_keep_the_order_of_its_answers(is_ordered):
     stored = Draft.model_validate(content)
     (scenario,) = read_revision(jobs.build(stored, "mine", must_pass=False)).scenarios
     assert scenario.questions[0].is_ordered == is_ordered
-    assert ("is_ordered" in stored.model_dump_json()) == is_ordered
 
 
 @pytest.mark.parametrize("text", HOSTILE)

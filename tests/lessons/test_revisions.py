@@ -4,12 +4,11 @@ import json
 
 import pytest
 
-from app.lab.live.recording import header_of
 from app.learning.lessons import Catalogue, Lesson, load
 from app.learning.lessons.history import LessonHistory, packaged_files, packaged_folder, read_packaged, read_revision
 from app.learning.lessons.history import revision_document as document_of
 from raft_core.trace.read import read_header
-from raft_core.trace.record import header_line
+from raft_core.trace.record import Header, header_line
 from tests.catalogue import built_in_lessons
 from tests.lessons.edits import copy_course, replace_in
 from tests.lessons.samples import write_lesson
@@ -73,17 +72,10 @@ def test_a_link_to_any_earlier_step_opens_a_step(lesson: Lesson) -> None:
         assert list_steps(revision) - list_steps(lesson) == set(), "list it in removed_steps.txt"
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("lesson", built_in_lessons().working, ids=lambda lesson: lesson.id)
-def test_a_trace_names_an_earlier_revision_only_if_its_scenario_is_the_same_there(lesson: Lesson) -> None:
-    history = LessonHistory(lambda: Catalogue(()))
-    for scenario in lesson.scenarios:
-        header = header_of("room", f"{lesson.id}/{scenario.id}", revision=lesson.revision.id)
-        line = header_line(header, "", 2)
-        assert read_header(json.dumps(line)) == header
-        named = history.find(lesson.id, line["revision"])
-        assert {each.id: each.fingerprint for each in named.scenarios}[scenario.id] == scenario.fingerprint
-        assert named.rubric == lesson.rubric
+def test_a_released_trace_with_two_revisions_belongs_to_its_own() -> None:
+    line = header_line(Header(revision="0123456789ab"), "")
+    assert read_header(json.dumps(line)).revision == "0123456789ab"
+    assert read_header(json.dumps(line | {"own_revision": "ba9876543210"})).revision == "ba9876543210"
 
 
 @pytest.mark.slow

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, Final, TypedDict
 
-from pydantic import Field, SerializerFunctionWrapHandler, model_serializer
+from pydantic import Field
 
 from app.common.wire.course.assignments import Reading
 from app.common.wire.course.base import CourseRequest
@@ -55,11 +55,6 @@ class DraftQuestion(CourseRequest):
     answer: int = Field(ge=0, le=3)
     options: list[DraftOption] = Field(min_length=2, max_length=4)
     is_ordered: bool = False
-
-    @model_serializer(mode="wrap")
-    def _omit_default_order(self, serialize: SerializerFunctionWrapHandler) -> dict[str, object]:
-        # After a rollback, 0.10.0 refuses a draft that has this name.
-        return {name: value for name, value in serialize(self).items() if name != "is_ordered" or value}
 
 
 class DraftNote(CourseRequest):

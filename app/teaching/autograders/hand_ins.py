@@ -76,9 +76,7 @@ def write_hand_ins(stages: Sequence[str], hand_ins: Sequence[HandIn]) -> bytes:
         folder = "-".join([f"{number:03}", *re.findall(r"\w+", each.person.name)])[:60]
         files |= {f"{folder}/{path}": content for path, content in each.files.items()}
         entries.append(asdict(replace(each, files={})) | {"files": folder})
-    # The command of 0.3.0 refuses unknown fields in a hand-in.
-    shares = {each["id"]: {name: each.pop(name) for name in ("kept", "at_most")} for each in entries}
-    manifest = {"format": FORMAT, "version": VERSION, "stages": list(stages), "hand_ins": entries, "shares": shares}
+    manifest = {"format": FORMAT, "version": VERSION, "stages": list(stages), "hand_ins": entries}
     return write_archive({MANIFEST: json.dumps(manifest, ensure_ascii=False, indent=1).encode(), **files})
 
 
@@ -94,6 +92,7 @@ def read_hand_ins(content: bytes) -> tuple[list[str], list[HandIn]]:
         hand_ins = [
             HandIn(
                 **each | {"person": Person(**each["person"]), "files": folders.get(each["files"], {})},
+                # Up to 0.11.0, `kept` and `at_most` were in a table of their own.
                 **manifest.get("shares", {}).get(each["id"], {}),
             )
             for each in manifest["hand_ins"]

@@ -90,6 +90,9 @@ class Grader:
             return replace(result, status="not_graded", reason=reason)
         result = replace(result, title=found[0][1].title)
         is_foreign = trace.header.revision not in ("", revisions[0].revision.id)
+        if is_foreign and trace.is_from_later_release:
+            # Its scenario may have goals or points that no known revision has.
+            return replace(result, status="not_verified", reason=Grades.later_release(trace.engine))
         foreign = Grades.other_revision(trace.header.revision)
         versions = possible_versions(trace, (scenario for _, scenario in found))
         if not versions:

@@ -23,6 +23,10 @@ class Grades(Texts):
     unknown_scenario = Text("{scenario} isn't a graded scenario; {lesson} has {scenarios}")
     other_revision = Text("it was recorded with a different revision of the lesson ({revision})")
     other_revision_and_cluster = Text("{other_revision}, and it starts with a different cluster than the scenario")
+    later_release = Text(
+        "it was recorded with a newer lesson from version {version}; "
+        "the instructor must upgrade Orbital Raft and generate any autograder again"
+    )
     other_cluster = Text("it starts with a different cluster than the scenario, or the scenario has changed since")
     counts_less_now = Text("under revision {revision} some of its goals or answers do not count")
     too_many_events = Text("it has {events} events; at most {limit} are replayed")

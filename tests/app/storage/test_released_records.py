@@ -10,6 +10,7 @@ import httpx
 import pytest
 
 from app.cli import main
+from app.common.wire.material import Draft
 from app.lab.saving.notes import unpacked
 from app.local_cluster.supervisor import run_cluster
 from app.teaching.lti.platforms import FILE as PLATFORMS_FILE
@@ -260,7 +261,8 @@ def test_drafts_keep_their_figures_and_their_published_lessons(expected, admin):
 
     # A downloaded lesson opens in the form only as long as the form writes the same files.
     uploaded = admin.ask("POST", f"{term.path}/material", {"archive": then["archive"]}, 201)
-    assert admin.ask("GET", f"{term.path}/material/{uploaded['id']}")["content"] == then["published"]
+    content = admin.ask("GET", f"{term.path}/material/{uploaded['id']}")["content"]
+    assert Draft.model_validate(content) == Draft.model_validate(then["published"])
 
 
 @pytest.fixture

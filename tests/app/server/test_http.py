@@ -268,6 +268,15 @@ def test_reference_lists_every_api_route(app: FastAPI, client: Browser) -> None:
     assert [path for path, end in ends.items() if not re.search(rf"/{end}(?!\w)", page)] == []
 
 
+def test_every_api_route_in_the_manual_exists(app: FastAPI) -> None:
+    manual = (data_folder("docs/reference") / "http-routes.md").read_text(encoding="utf-8")
+    shown = re.findall(r"`(GET|POST|PUT|PATCH|DELETE) (/api/[\w/.-]+)", manual)
+    offered = [route for router in routers(app.state.context) for route in router.routes if isinstance(route, APIRoute)]
+    assert len(shown) > 100
+    for method, path in shown:
+        assert any(method in route.methods and route.path_regex.match(path) for route in offered), f"{method} {path}"
+
+
 @pytest.mark.parametrize("named", ["", "&scenario=your-first-cluster"])
 def test_beginner_scenario_initially_shows_only_the_stage(client: Browser, named: str) -> None:
     assert 'data-shown="stage"' in client.get(f"/lab?lesson=first-steps{named}").text

@@ -1,4 +1,4 @@
-"""Edition 2, as of release 0.9.0. Lessons and practice problems still use it."""
+"""Edition 2, as of release 0.9.0."""
 
 from dataclasses import replace
 from typing import Final

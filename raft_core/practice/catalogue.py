@@ -17,7 +17,7 @@ LEVELS: Final = (1, 2, 3)
 MAX_SEED: Final = 2**53 - 1
 """The largest seed, which is the largest integer that JavaScript represents exactly."""
 MAX_DISCARDS: Final = 200
-VERSION: Final = 5
+VERSION: Final = 6
 """The version of the generators. Increase it in a release in which a key gives a different problem than before."""
 FIRST_VERSION: Final = 1
 EARLIER_VERSIONS: Final = range(VERSION - 1, 0, -1)

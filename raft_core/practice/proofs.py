@@ -235,7 +235,7 @@ class ProofProblem(PuzzleProblem):
             idea=proof.idea,
             is_proved=goal.is_reached,
         )
-        super().__init__(puzzle, set_up(puzzle.setup)[0], [*proof.solution.split("; "), "settle", PAUSE])
+        super().__init__(puzzle, set_up(puzzle.script)[0], [*proof.solution.split("; "), "settle", PAUSE])
         self._proof = proof
 
     def hints(self) -> Hints:

@@ -10,8 +10,7 @@ from raft_core.ids import ServerId, server_name
 from raft_core.node import Node
 from raft_core.practice.problem import Demonstration
 from raft_core.role import NEVER
-from raft_core.script import Expect, RunFor, RunUntil, Settle, View, parse_directive, parse_predicate
-from raft_core.script.parse import parse_for_lesson
+from raft_core.script import Expect, RunFor, RunUntil, Settle, View, parse, parse_directive, parse_predicate
 from raft_core.sim.intervention import Intervention, carry_out
 from raft_core.sim.step import Step, happen, settle_one
 from raft_core.sim.timeline import MAX_SETTLE_STEPS
@@ -36,7 +35,7 @@ class Recorder:
     """
 
     def __init__(self, setup: str) -> None:
-        scenario = parse_for_lesson(setup).scenario
+        scenario = parse(setup).scenario
         self.lines = setup.strip().splitlines()
         self.world = first_world(scenario)
         self.steps: list[Step] = []

@@ -27,7 +27,7 @@ from raft_core.script.predicate import Predicate, PredicateReader
 from raft_core.script.start import ScenarioReader
 from raft_core.script.texts import Diagnostics, Expected, Problems, WordKinds
 from raft_core.script.words import END, Statement, Word, check_size, statements
-from raft_core.sim.scenario import EDITION, LESSON_EDITION
+from raft_core.sim.scenario import DEFAULT_LESSON_EDITION, EDITION
 from raft_core.text import TextError, text_of
 
 T = TypeVar("T")
@@ -91,8 +91,8 @@ def _script(found: list[Statement], edition: int) -> Script:
 
 
 def parse_for_lesson(text: str, file: str = "<script>") -> Script:
-    """Parse a script of a lesson or a practice problem, which has `LESSON_EDITION` unless it names an edition."""
-    return parse(text, file, LESSON_EDITION)
+    """Parse a lesson's script, which has `DEFAULT_LESSON_EDITION` unless it names an edition."""
+    return parse(text, file, DEFAULT_LESSON_EDITION)
 
 
 def parse_directive(text: str, file: str = "<directive>") -> Action:

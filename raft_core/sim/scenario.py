@@ -7,10 +7,10 @@ from raft_core.ids import ServerId
 from raft_core.settings import Range, Settings
 
 EDITION: Final = 3
-"""The edition of the rules that the sandbox and new scripts use. `raft_core.edition` has the earlier editions."""
+"""The edition of the rules for new runs. `raft_core.edition` has the earlier editions."""
 
-LESSON_EDITION: Final = 2
-"""The edition that lessons and practice problems use, because released autograders refuse traces of a later one."""
+DEFAULT_LESSON_EDITION: Final = 2
+"""The edition of a lesson whose setup names none, as in all lessons up to release 0.11.0."""
 
 
 @dataclass(slots=True, frozen=True)

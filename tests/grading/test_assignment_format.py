@@ -11,7 +11,7 @@ from app.learning.lessons.load import with_answers
 from app.learning.lessons.revision import scenario_fingerprint
 from app.teaching.grading.judge import Grader
 from raft_core.script import format_scenario
-from raft_core.sim.scenario import LESSON_EDITION
+from raft_core.sim.scenario import DEFAULT_LESSON_EDITION
 from tests.app.released_data import RELEASES, unpack
 from tests.catalogue import built_in_lessons
 from tests.grading.archives import grade
@@ -22,7 +22,7 @@ pytestmark = pytest.mark.slow
 
 def check_fingerprints(assignment):
     for scenario in (scenario for revision in assignment.revisions for scenario in revision.scenarios):
-        setup = format_scenario(setup_of(scenario.setup), LESSON_EDITION)
+        setup = format_scenario(setup_of(scenario.setup), DEFAULT_LESSON_EDITION)
         assert scenario_fingerprint(setup, scenario.steps) == scenario.fingerprint
 
 

@@ -1,35 +1,19 @@
 """An autograder that is older than a student's work gives all the points, or refuses the work."""
 
-from dataclasses import replace
-
 import pytest
 
-from app.cli.benchmarks.sessions import extras_of
 from app.learning.judging.assignment import setup_of
-from app.learning.lesson_tools.rehearsal import play_detours
-from app.learning.lesson_tools.trial import right, solve
 from app.learning.lessons.history import SUFFIX, packaged_files, read_packaged, read_revision
 from app.learning.lessons.revision import scenario_fingerprint
 from raft_core import ENGINE_VERSION
 from raft_core.script import format_scenario
-from raft_core.sim.scenario import EDITION, LESSON_EDITION
 from raft_core.trace.read import read_trace
-from raft_core.trace.record import Header, write_trace
 from tests.app.released_program import build_released_autograder, list_released_files
 from tests.catalogue import built_in_lessons
 from tests.grading.gradescope import Autograder, is_refused, run_together
-from tests.grading.sessions import FIRST, KEY, LESSON, changed, current_session, graded, signed, the_scenario
+from tests.grading.sessions import KEY, changed, current_session, graded, signed
 
 UNKNOWN_REVISION = "0123456789ab"
-
-
-def trace_with_newest_rules():
-    """Return a solution of the first scenario, from a revision that uses the newest edition of the rules."""
-    scenario = the_scenario(LESSON, FIRST)
-    setup = format_scenario(replace(setup_of(scenario.setup), edition=EDITION), LESSON_EDITION)
-    trial = play_detours(solve(replace(scenario, setup=setup), right), right)
-    header = Header(f"{LESSON}/{FIRST}", "Ada", revision=UNKNOWN_REVISION)
-    return write_trace(trial.session, trial.branch, header, extras_of(trial))
 
 
 @pytest.mark.slow
@@ -41,7 +25,6 @@ def test_a_released_autograder_gives_all_points_or_refuses(tmp_path):
     traces = {
         "today": today,
         "unchanged scenario": changed(today, "header", revision=UNKNOWN_REVISION),
-        "newest rules": trace_with_newest_rules(),
         "changed scenario": changed(today, "header", revision=UNKNOWN_REVISION, script=other_cluster),
     }
     autograders = {}

@@ -47,8 +47,9 @@ def zipped(files, method=zipfile.ZIP_DEFLATED):
     return content.getvalue()
 
 
-def test_a_run_becomes_buttons_and_a_longer_run_adds_to_them():
-    script = f"{SETUP}\nrun 1s\ntimeout S1\nrun 4s\ncrash S2\ncrash S3\n"
+@pytest.mark.parametrize(("in_script", "in_lesson"), [("", " edition=3"), (" edition=2", "")])
+def test_a_run_becomes_buttons_and_a_longer_run_adds_to_them(in_script, in_lesson):
+    script = f"{SETUP}{in_script}\nrun 1s\ntimeout S1\nrun 4s\ncrash S2\ncrash S3\n"
     content = draft()
     first = buttons.record(Draft.model_validate(content), script)
     assert not first["continues"]
@@ -57,7 +58,8 @@ def test_a_run_becomes_buttons_and_a_longer_run_adds_to_them():
         ("Let S1 time out", "timeout S1", 4_000),
         ("Crash S2, S3", "crash S2; crash S3", 5_000),
     ]
-    content["steps"][0]["buttons"] = first["buttons"]
+    assert first["setup"] == f"{SETUP}{in_lesson}\n", "the lesson keeps the edition of the run"
+    content["setup"], content["steps"][0]["buttons"] = first["setup"], first["buttons"]
     more = buttons.record(Draft.model_validate(content), f"{script}run 5s\nrestart S2\nrun 2s\n")
     assert more["continues"]
     assert more["buttons"] == [{"label": "Restart S2", "script": "restart S2", "wait_ms": 2_000}]

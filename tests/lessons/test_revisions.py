@@ -21,15 +21,6 @@ RELEASED = {
     "capstone": {"20130cffb126": (1,), "3d4476d0cfd1": (2,)},
 }
 """The revisions of the releases that stored no revision ID in saved work, with the editions that they recorded."""
-LAST_RELEASED = {
-    "first-steps": "bdb247c01769",
-    "why-consensus-is-hard": "eceb364f7b27",
-    "the-raft-algorithm": "0ecc6e63bd22",
-    "raft-in-practice": "7acfd15cd221",
-    "capstone": "17804aa2f627",
-    "invent-raft": "410bb3c85410",
-}
-"""The revisions of 0.10.0."""
 LESSON = "why-consensus-is-hard"
 GENERALS = "01-why-consensus-is-hard/03-two-generals"
 
@@ -37,16 +28,6 @@ GENERALS = "01-why-consensus-is-hard/03-two-generals"
 @pytest.mark.parametrize("lesson", built_in_lessons().working, ids=lambda lesson: lesson.id)
 def test_the_current_revision_is_packaged(lesson: Lesson) -> None:
     assert lesson.revision.id in packaged_files(lesson.id), "its rules have changed: run `python -m tools.revisions`"
-
-
-@pytest.mark.parametrize(("lesson", "revision"), LAST_RELEASED.items())
-def test_the_last_released_autograder_judges_new_work_by_the_current_rules(lesson: str, revision: str) -> None:
-    """It then gives full points for every perfect run, because the current grader does."""
-    now = built_in_lessons().lesson(lesson)
-    released = LessonHistory(built_in_lessons).find(lesson, revision)
-    assert released.rubric == now.rubric
-    for scenario in released.scenarios:
-        assert now.scenario(scenario.id).fingerprint == scenario.fingerprint, "change only its texts and views"
 
 
 @pytest.mark.slow

@@ -6,7 +6,9 @@ from pathlib import Path
 import pytest
 
 from raft_core.practice import TYPES, ProblemKey, pose, solve
-from raft_core.practice.catalogue import EARLIER_VERSIONS, FIRST_VERSION
+from raft_core.practice.catalogue import EARLIER_VERSIONS, FIRST_VERSION, VERSION
+from raft_core.script.parse import parse, parse_for_lesson
+from raft_core.sim.scenario import EDITION
 from tests.practice.fingerprints import fingerprint
 
 RELEASED = {
@@ -30,6 +32,15 @@ def test_released_keys_give_the_same_problems(name):
             assert fingerprint(key).startswith(expected[place]), (
                 f"{key} changed; see 'Changing a problem' in docs/contributors/compatibility.md"
             )
+
+
+@pytest.mark.parametrize("name", ["puzzle", "on-call"])
+@pytest.mark.parametrize(("version", "edition"), [(4, 2), (5, 2), (VERSION, EDITION)])
+def test_a_problem_is_shown_with_the_rules_of_its_version(name, version, edition):
+    [(part, verdict)] = solve(pose(ProblemKey(name, 1, 1, version)))
+    assert {parse(each.script).scenario.edition for each in verdict.demonstrations} == {edition}
+    if name == "puzzle":
+        assert parse_for_lesson(part.picture.script).scenario.edition == edition, "as the browser opens it"
 
 
 def test_a_stored_key_without_a_version_is_of_version_1():

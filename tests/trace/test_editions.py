@@ -8,13 +8,15 @@ from pathlib import Path
 
 import pytest
 
+from app.teaching.routes.courses.material import BLANK
 from raft_core import edition
 from raft_core.edition import EARLIER, EDITION, Edition, rules_of
 from raft_core.event import EntriesRejected
 from raft_core.rules import RAFT
 from raft_core.script import format_scenario, parse, run
+from raft_core.script.parse import parse_for_lesson
 from raft_core.script.run import run_silently
-from raft_core.sim.scenario import LESSON_EDITION
+from raft_core.sim.scenario import DEFAULT_LESSON_EDITION
 from raft_core.trace.read import TraceError, read_trace
 from raft_core.trace.record import Header, write_trace
 from raft_core.trace.verify import verify
@@ -140,8 +142,16 @@ def test_a_late_snapshot_reply_of_a_returned_member_is_ignored():
     assert [leader.progress[3].match_index for leader in leaders] == [2, 0]
 
 
+def test_built_in_lessons_and_new_ones_use_the_newest_edition():
+    setups = [*(path.read_text(encoding="utf-8") for path in Path("lessons").rglob("setup.raft")), BLANK.setup]
+    assert {parse_for_lesson(each).scenario.edition for each in setups} == {EDITION}
+    assert parse_for_lesson("cluster S1 S2 S3").scenario.edition == 2
+
+
 def test_the_browser_knows_the_edition_of_lessons():
-    assert f"LESSON_EDITION = {LESSON_EDITION};" in Path("static/js/raft/editions.js").read_text(encoding="utf-8")
+    assert f"DEFAULT_LESSON_EDITION = {DEFAULT_LESSON_EDITION};" in Path("static/js/raft/editions.js").read_text(
+        encoding="utf-8"
+    )
 
 
 @pytest.mark.plain

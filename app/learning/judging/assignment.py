@@ -21,7 +21,7 @@ from app.learning.lessons.questions.registry import KINDS
 from app.learning.lessons.revision import NOT_JUDGED, Revision, scenario_fingerprint
 from raft_core.script import format_scenario
 from raft_core.script.parse import parse_for_lesson
-from raft_core.sim.scenario import LESSON_EDITION
+from raft_core.sim.scenario import DEFAULT_LESSON_EDITION
 from raft_core.sim.scenario import Scenario as Setup
 
 FORMAT: Final = "orbital-raft-assignment"
@@ -219,7 +219,7 @@ def _restore_detours(scenario: Scenario) -> Scenario:
     """
     if not scenario.fingerprint:
         return scenario
-    setup = format_scenario(setup_of(scenario.setup), LESSON_EDITION)
+    setup = format_scenario(setup_of(scenario.setup), DEFAULT_LESSON_EDITION)
     ungraded = [step.id for step in scenario.steps[:-1] if not (step.goals or (step.question and step.question.points))]
     sets = chain.from_iterable(combinations(ungraded, size) for size in range(len(ungraded) + 1))
     for detours in islice(sets, MAX_DETOUR_SETS):

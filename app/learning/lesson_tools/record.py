@@ -13,7 +13,7 @@ from raft_core.check import Checks
 from raft_core.export.script import script_text
 from raft_core.script import View, format_scenario, parse_predicate
 from raft_core.session import Session
-from raft_core.sim.scenario import LESSON_EDITION, Scenario
+from raft_core.sim.scenario import DEFAULT_LESSON_EDITION, Scenario
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
 from raft_core.trace.read import Trace, read_trace
@@ -71,8 +71,8 @@ def scenario_files(trace: Trace, slug: str) -> Files:
     verification: Verification = verify(trace, watch)
     if not verification.identical:
         raise RecordError(f"the trace differs from its replay at event {verification.position}: {verification.says}")
-    # The actions may depend on the trace's edition, so the set-up names it unless it is that of all lessons.
-    setup = format_scenario(trace.scenario, LESSON_EDITION)
+    # The actions may depend on the trace's edition, so the lesson keeps it.
+    setup = format_scenario(trace.scenario, DEFAULT_LESSON_EDITION)
     script = script_text(trace.scenario, steps, trace.records, trace.end["time_us"])
     solution = script.removeprefix(format_scenario(trace.scenario).rstrip("\n")).lstrip("\n")
     written = "".join(

@@ -32,7 +32,7 @@ from raft_core.ids import ServerId, server_name
 from raft_core.script import Script, format_scenario
 from raft_core.script.parse import parse_for_lesson
 from raft_core.sim.intervention import ChangeMembership
-from raft_core.sim.scenario import LESSON_EDITION
+from raft_core.sim.scenario import DEFAULT_LESSON_EDITION
 
 LESSON_FILE: Final = "lesson.md"
 SCENARIO_FILE: Final = "scenario.md"
@@ -261,7 +261,7 @@ def with_answers(scenario: Scenario, *, is_fixed: bool) -> Scenario:
         replace(step, question=_with_answer(step.question, is_fixed=is_fixed)) if step.question is not None else step
         for step in scenario.steps
     )
-    setup = format_scenario(_parse_setup(scenario.setup, SETUP_FILE).scenario, LESSON_EDITION)
+    setup = format_scenario(_parse_setup(scenario.setup, SETUP_FILE).scenario, DEFAULT_LESSON_EDITION)
     return replace(scenario, steps=steps, fingerprint=scenario_fingerprint(setup, steps))
 
 

@@ -19,11 +19,10 @@ from raft_core.explore.schedule import Outcome
 from raft_core.explore.search import schedule_seed
 from raft_core.phrase import Text, Texts
 from raft_core.script import parse_directive
-from raft_core.script.parse import parse_for_lesson
+from raft_core.script.parse import parse, parse_for_lesson
 from raft_core.script.run import run_silently
 from raft_core.settings import changed
 from raft_core.sim.intervention import ChangeMembership, Intervention, InvokeClient, SetSetting
-from raft_core.sim.scenario import LESSON_EDITION
 
 SEED: Final = 1
 SERVERS: Final = (3, 5)
@@ -166,7 +165,7 @@ def _at_new_leader(design: Sequence[RuleInForce], request: str, served: str) -> 
 
 
 def _fails(script_for: Callable[[Sequence[RuleInForce]], str], design: Sequence[RuleInForce]) -> bool:
-    return not run_silently(parse_for_lesson(script_for(design), "a new leader")).passed
+    return not run_silently(parse(script_for(design), "a new leader")).passed
 
 
 def _find_clash(
@@ -210,7 +209,6 @@ def _schedule(design: Sequence[RuleInForce], number: int) -> Outcome:
         _variants(design),
         *SERVERS,
         converge=True,
-        edition=LESSON_EDITION,
         spares=partial(_is_ruled_out, design),
         adapt=lambda drawn: replace(drawn, settings=changed(drawn.settings, pairs)),
     )

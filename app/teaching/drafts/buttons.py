@@ -11,11 +11,11 @@ from app.common.wire.material import MAX_BUTTONS, MAX_WAIT_MS, Draft
 from app.teaching.drafts.playing import play, solution_of
 from app.teaching.drafts.texts import DraftErrors, DraftLabels
 from app.teaching.drafts.waits import shorten_waits
-from raft_core.script import format_scenario
-from raft_core.script.parse import parse_for_lesson
+from raft_core.script import Script, format_scenario
+from raft_core.script.parse import parse, parse_for_lesson
 from raft_core.script.run import run_silently
 from raft_core.sim.intervention import Intervention, InvokeClient
-from raft_core.sim.scenario import LESSON_EDITION
+from raft_core.sim.scenario import DEFAULT_LESSON_EDITION
 
 LAST_WAIT_MS: Final = 5_000
 """The time after the last action if the run ends with it, so that students see its effect."""
@@ -52,10 +52,10 @@ class _Run:
 
 def record(draft: Draft, script: str) -> dict[str, object]:
     """Return the buttons of a run as a `Recording`. Raises ScriptError and ValueError."""
-    new = _read_run(script)
+    new = _read_run(parse(script, "script"))
     played = play(draft)
     earlier = played.setup + solution_of(draft, played)
-    old = _read_run(earlier)
+    old = _read_run(parse_for_lesson(earlier, "script"))
     continues = new.continues(old)
     actions, start_ms = (new.actions[len(old.actions) :], old.end_ms) if continues else (new.actions, 0)
     groups: list[tuple[int, list[Intervention]]] = [] if actions and actions[0][0] == start_ms else [(start_ms, [])]
@@ -81,12 +81,11 @@ def record(draft: Draft, script: str) -> dict[str, object]:
     return {"setup": new.setup, "buttons": buttons, "continues": continues}
 
 
-def _read_run(text: str) -> _Run:
-    script = parse_for_lesson(text, "script")
+def _read_run(script: Script) -> _Run:
     outcome = run_silently(script)
     records = outcome.session.timeline.recorded(outcome.branch)
     actions = [(_to_ms(each.time_us), each.intervention) for each in records if each.intervention is not None]
-    return _Run(format_scenario(script.scenario, LESSON_EDITION), actions, _to_ms(outcome.branch.now_us))
+    return _Run(format_scenario(script.scenario, DEFAULT_LESSON_EDITION), actions, _to_ms(outcome.branch.now_us))
 
 
 def _to_ms(time_us: int) -> int:

@@ -16,7 +16,7 @@ from raft_core.script import ScriptError, View, format_scenario, parse_directive
 from raft_core.script.parse import parse_for_lesson
 from raft_core.session import Session
 from raft_core.sim.intervention import ChangeMembership, Intervention, InvokeClient, Refusal
-from raft_core.sim.scenario import LESSON_EDITION
+from raft_core.sim.scenario import DEFAULT_LESSON_EDITION
 from raft_core.sim.timeline import Branch
 from raft_core.sim.world import World
 from raft_core.units import format_duration, quoted
@@ -121,7 +121,7 @@ def _play(setup: str, presses: tuple[tuple[Press, ...], ...], typed: frozenset[s
     conditions = {*offered, *(text for text in typed if not condition_problem(text, servers))}
     session = Session(scenario)
     steps = [_play_step(session, step, conditions) for step in presses]
-    return DraftRun(format_scenario(scenario, LESSON_EDITION), servers, writes, offered, steps)
+    return DraftRun(format_scenario(scenario, DEFAULT_LESSON_EDITION), servers, writes, offered, steps)
 
 
 def _valid_actions(script: str) -> list[Intervention]:

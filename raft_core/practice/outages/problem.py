@@ -36,6 +36,7 @@ from raft_core.practice.outages.texts import Causes
 from raft_core.practice.problem import Demonstration, Hints, Misconception, Problem, Verdict
 from raft_core.script.predicate.view import leader
 from raft_core.settings import Settings
+from raft_core.sim.scenario import EDITION
 from raft_core.units import told_duration
 
 _START_SAMPLES: Final = 4
@@ -274,13 +275,12 @@ def _add_oddity(run: MeteredRun, random: SeededRandom, kind: type[OutageCause]) 
             return Causes.distant(server_name(other))
 
 
-def create_outage(random: SeededRandom, kind: type[OutageCause], level: int) -> Outage | None:
+def create_outage(random: SeededRandom, kind: type[OutageCause], level: int, edition: int = EDITION) -> Outage | None:
     """Create a problem with a given cause. Return None if the charts do not show it clearly, or if its cure fails."""
     servers = [server_name(number) for number in range(1, 4 if level == 1 else 6)]
     settings = f"timing=wan latency={LATENCY} fsync={FSYNC} blocking_disk=on load={random.between(5, 6)}"
-    run = MeteredRun(
-        f"cluster {' '.join(servers)} seed={random.between(1, 1_000_000)} {settings} {kind.settings}".rstrip()
-    )
+    seed = random.between(1, 1_000_000)
+    run = MeteredRun(f"cluster {' '.join(servers)} edition={edition} seed={seed} {settings} {kind.settings}".rstrip())
     run.do(f"timeout {random.pick(servers)}")
     run.wait(1)
     oddity = _add_oddity(run, random, kind) if level == 3 else ""

@@ -7,8 +7,7 @@ from raft_core.edition import first_world
 from raft_core.ids import ServerId, server_name
 from raft_core.metrics import INTERVALS_US, WINDOW_INTERVALS, Meter, Reading
 from raft_core.role import NEVER
-from raft_core.script import RunFor, parse_directive
-from raft_core.script.parse import parse_for_lesson
+from raft_core.script import RunFor, parse, parse_directive
 from raft_core.sim.intervention import Intervention, carry_out
 from raft_core.sim.step import happen
 
@@ -32,7 +31,7 @@ class MeteredRun:
 
     def __init__(self, setup: str) -> None:
         self.lines = [setup]
-        self.world = first_world(parse_for_lesson(setup).scenario)
+        self.world = first_world(parse(setup).scenario)
         self.meter = Meter(self.world)
         self.now_us = 0
         self.interval_us = INTERVALS_US[self.world.settings.timing]

@@ -14,6 +14,7 @@ from raft_core.practice.misconceptions.operating import (
 from raft_core.practice.outages.causes import CAUSES
 from raft_core.practice.outages.problem import Outage, create_outage
 from raft_core.practice.problem import Level, Misconception, ProblemType
+from raft_core.sim.scenario import EDITION
 
 
 class OnCallType(Texts):
@@ -53,11 +54,12 @@ def _level(summary: str, topics: Sequence[str], *exposed: Misconception) -> Leve
     return Level(summary, exposed, topics=tuple(topics), occasional=occasional, decoys=_DECOYS)
 
 
-def _generate(random: SeededRandom, level: int) -> Outage | None:
+def generate(random: SeededRandom, level: int, edition: int = EDITION) -> Outage | None:
+    """Generate an outage that runs under an edition of the rules."""
     topic = random.pick(_BASIC if level == 1 else _ALL)
     kind = CAUSES[random.pick(_CAUSES_OF.get(topic, (topic,)))]
     # Retry the same cause, so that those that often show unclearly do not become rare.
-    return next(filter(None, (create_outage(random, kind, level) for _ in range(_ATTEMPTS))), None)
+    return next(filter(None, (create_outage(random, kind, level, edition) for _ in range(_ATTEMPTS))), None)
 
 
 TYPE: Final = ProblemType(
@@ -72,5 +74,5 @@ TYPE: Final = ProblemType(
         _level(OnCallType.level_2(), _ALL, BLAMES_THE_TIMEOUTS, BLAMES_THE_LEADER),
         _level(OnCallType.level_3(), _ALL, BLAMES_THE_TIMEOUTS, BLAMES_THE_LEADER),
     ),
-    generate=_generate,
+    generate=generate,
 )

@@ -1,10 +1,11 @@
 """The student reaches a goal in the lab with a limited number of moves."""
 
+from dataclasses import replace
 from typing import Final
 
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.practice.misconceptions.elections import IGNORES_LOGS
-from raft_core.practice.problem import Level, Problem, ProblemType
+from raft_core.practice.problem import Level, ProblemType
 from raft_core.practice.puzzles.judging import (
     PuzzleProblem,
     PuzzleTexts,
@@ -14,6 +15,7 @@ from raft_core.practice.puzzles.judging import (
     uses_required_move,
 )
 from raft_core.practice.puzzles.situations import SITUATIONS
+from raft_core.sim.scenario import EDITION
 
 _LEVELS: Final = (
     Level(
@@ -31,11 +33,13 @@ _MIN_PAR: Final = (2, 2, 3)
 _DRAWS: Final = 100
 
 
-def _generate(random: SeededRandom, number: int) -> Problem | None:
+def generate(random: SeededRandom, number: int, edition: int = EDITION) -> PuzzleProblem | None:
+    """Generate a puzzle that is played under an edition of the rules."""
     kind = random.pick(_LEVELS[number - 1].topics)
     for _ in range(_DRAWS):
         if (puzzle := SITUATIONS[kind](random)) is None:
             continue
+        puzzle = replace(puzzle, edition=edition)
         start = start_of(puzzle)
         solution = search(puzzle, start)
         if solution and count_moves(solution) >= _MIN_PAR[number - 1] and uses_required_move(puzzle, solution):
@@ -51,5 +55,5 @@ TYPE: Final = ProblemType(
     scenario="a-leader-that-does-not-know",
     order=140,
     levels=_LEVELS,
-    generate=_generate,
+    generate=generate,
 )

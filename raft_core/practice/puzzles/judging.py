@@ -91,7 +91,7 @@ _SPARE_MOVES: Final = 1
 
 def start_of(puzzle: Puzzle) -> World:
     """Return the world in which the student begins."""
-    return set_up(puzzle.setup)[0]
+    return set_up(puzzle.script)[0]
 
 
 def search(puzzle: Puzzle, start: World) -> list[str] | None:
@@ -112,6 +112,8 @@ def uses_required_move(puzzle: Puzzle, lines: list[str]) -> bool:
 class PuzzleProblem(Problem):
     """A puzzle with its shortest known solution. Any run that reaches the goal within the limit is correct."""
 
+    picture: PuzzlePicture
+
     def __init__(self, puzzle: Puzzle, start: World, solution: list[str], kind: str = "") -> None:
         self._puzzle, self._start, self._solution, self._kind = puzzle, start, solution, kind
         par = count_moves(solution)
@@ -126,7 +128,7 @@ class PuzzleProblem(Problem):
         self.question = puzzle.goal
         if puzzle.required:
             self.question = PuzzleTexts.requirement(goal=puzzle.goal, move=_MOVES[puzzle.required])
-        self.picture = PuzzlePicture.from_world(puzzle.setup, start)
+        self.picture = PuzzlePicture.from_world(puzzle.script, start)
         self.fields = (self._field,)
         self.solution, self.marking = {"answer": solution}, PuzzleTexts.marking(limit)
 
@@ -151,7 +153,8 @@ class PuzzleProblem(Problem):
 
     def judge(self, response: Response) -> Verdict:
         play, par = self._finish(self._puzzle, response), self._field.par
-        script = self._puzzle.setup + "".join(f"{line}\n" for line in self._solution) + f"expect {self._puzzle.claim}\n"
+        lines = (*self._solution, f"expect {self._puzzle.claim}")
+        script = self._puzzle.script + "".join(f"{line}\n" for line in lines)
         shown = (Demonstration(PuzzleTexts.watch_solution(par), self._puzzle.idea, script, self._start.position),)
         if (objection := self._objection(play)) is None:
             count = len(play.moves)

@@ -1,5 +1,6 @@
 """The rules of a puzzle, and the referee that replays a student's moves."""
 
+import re
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import lru_cache
@@ -7,11 +8,11 @@ from typing import Final
 
 from raft_core.check import Checks, Finding
 from raft_core.role import NEVER
-from raft_core.script import RunFor, Settle, parse_directive
+from raft_core.script import RunFor, Settle, parse, parse_directive
 from raft_core.script.directive import StepOn
-from raft_core.script.parse import parse_for_lesson
 from raft_core.script.run import run_silently
 from raft_core.sim.intervention import Intervention, carry_out
+from raft_core.sim.scenario import EDITION
 from raft_core.sim.step import Step, happen, settle_one
 from raft_core.sim.world import World
 
@@ -42,6 +43,12 @@ class Puzzle:
     has_race: bool = False
     delays_only_votes: bool = False
     is_proved: Callable[[Finding], bool] | None = None
+    edition: int = EDITION
+
+    @property
+    def script(self) -> str:
+        """The setup with the edition of the rules on its first line."""
+        return re.sub(r"^cluster [^;\n]*", rf"\g<0> edition={self.edition}", self.setup)
 
     def allows(self, move: Intervention) -> bool:
         """Return whether a move is allowed. Directives for all links or all messages would be several moves in one."""
@@ -66,13 +73,13 @@ def set_up(setup: str) -> tuple[World, int]:
 
 @lru_cache(maxsize=64)
 def _run_setup(setup: str) -> tuple[World, int, Checks]:
-    outcome = run_silently(parse_for_lesson(setup))
+    outcome = run_silently(parse(setup))
     return outcome.session.world(outcome.branch), outcome.branch.now_us, outcome.session.checks(outcome.branch)
 
 
 def referee(puzzle: Puzzle, lines: Sequence[str]) -> Play:
     """Replay a run. Refused moves and moves after the goal do not count."""
-    start, now_us, checked = _run_setup(puzzle.setup)
+    start, now_us, checked = _run_setup(puzzle.script)
     world, play = start.copy(), Play([])
     checks = checked.copy() if puzzle.is_proved else None
     for step, move in _take_steps(world, now_us, lines):

@@ -5,7 +5,6 @@ import { classes, guard, html, mount, render } from "../page/html.js";
 import { button, linkButton } from "../page/buttons.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
 import { termChip } from "../page/symbols.js";
-import { LESSON_EDITION } from "../raft/editions.js";
 import { narrate, sentenceOf } from "../raft/narrate.js";
 import { propertyName } from "../raft/properties.js";
 import { knownVariant } from "../raft/rulebook.js";
@@ -84,8 +83,7 @@ const drawTerms = (lab, terms, current) =>
  * @param {string} [backSays] the label of the way back, if that leads to no problem
  */
 export async function showInLab({ title, caption, script, start, tab, harm, terms }, home, backSays) {
-  // The demonstration of a variant's harm belongs to the sandbox, and all others to a lesson or a problem.
-  const { room, key } = await openRoom(harm ? { script } : { script, edition: LESSON_EDITION });
+  const { room, key } = await openRoom({ script });
   saveInTab(`demonstration.${room}`, { title, caption, tab, back: location.href, backSays, home, harm, terms });
   location.assign(at(`/lab?demonstration=${start}#${new URLSearchParams({ room, key })}`));
 }

@@ -9,7 +9,7 @@ import { clauses } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 import { button } from "../page/buttons.js";
 import { createRenderer, guard, html, icon, mount, render } from "../page/html.js";
-import { LESSON_EDITION } from "../raft/editions.js";
+import { DEFAULT_LESSON_EDITION } from "../raft/editions.js";
 import { isInventing } from "../state/view_model.js";
 import { createShareMenu } from "./share_menu.js";
 import { createViewMenu } from "./view_menu.js";
@@ -142,8 +142,8 @@ function drawStatus(vm) {
     "This run was saved by an earlier version and keeps that version's rules. New runs use edition {newest}.",
     { newest },
   );
-  // New runs of lessons and problems also have an earlier edition, which needs no notice.
-  const edition = own !== newest && own < LESSON_EDITION &&
+  // A lesson that names no edition starts new runs with an earlier one, which needs no notice.
+  const edition = own !== newest && own < DEFAULT_LESSON_EDITION &&
     html`<span class="chip" title="${why}">${t("Edition {edition}", { edition: own })}</span>`;
   const verified = vm.replay?.verified && html`
     <span class="chip ok" title="${describeReplay(vm.replay)}">${icon("check")}<span>${t(

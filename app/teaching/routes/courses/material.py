@@ -29,11 +29,15 @@ from app.teaching.drafts import archive, buttons, jobs
 from app.teaching.drafts.preview import play_steps
 from app.teaching.drafts.texts import DraftErrors
 from app.teaching.routes.courses.auth import CourseAuth, respond
+from raft_core.sim.scenario import EDITION
 
 MAX_BODY_BYTES: Final = 3 * wire.MAX_ARCHIVE_BYTES
 """The request size limit, which leaves room for base64 and for JSON's escapes."""
 BLANK: Final = wire.Draft(
-    title="", summary="", setup=SANDBOX, steps=[wire.DraftStep(title="", text="", buttons=[], goals=[], question=None)]
+    title="",
+    summary="",
+    setup=f"{SANDBOX} edition={EDITION}",
+    steps=[wire.DraftStep(title="", text="", buttons=[], goals=[], question=None)],
 )
 
 

@@ -18,7 +18,6 @@ from app.teaching.lectures.asked import grades_problems
 from app.teaching.lectures.registry import LectureRegistry
 from app.teaching.routes.lectures.requests import LectureAuth
 from app.teaching.routes.requests import NO_STORE, Body, EmptyRequest
-from raft_core.sim.scenario import LESSON_EDITION
 
 
 class ProblemRequest(Body):
@@ -102,7 +101,7 @@ def demonstrations_router(context: Context, lectures: LectureRegistry) -> APIRou
         session, member = auth.member(request, identity, *PRESENTING)
         words = context.words(request)
         found = await problems.find_demonstration(session, context.practice, question, body.group, body.number)
-        wanted = OpenRoomRequest(script=str(found["script"]), edition=LESSON_EDITION)
+        wanted = OpenRoomRequest(script=str(found["script"]))
         room = await open_room(wanted, context.catalogue, context.settings, context.metrics, context.workers, words)
         title, caption = str(words(found["title"])), str(words(found["caption"]))
         shown = Demonstration(room=room.id, title=title, caption=caption, start=found["start"])

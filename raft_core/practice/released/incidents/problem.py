@@ -287,7 +287,7 @@ def create_incident(random: SeededRandom, kind: type[Cause], level: int) -> OnCa
     servers = _names(list(range(1, 4 if level == 1 else 6)))
     timing = random.pick(list(_LOADS))
     settings = f"seed={random.between(1, 1_000_000)} timing={timing} load={random.between(*_LOADS[timing])}"
-    run = MeteredRun(f"cluster {' '.join(servers)} {settings}")
+    run = MeteredRun(f"cluster {' '.join(servers)} {settings} edition=2")
     run.do(f"timeout {random.pick(servers)}")
     run.wait(WINDOW_INTERVALS + 2)
     start = run.world.position

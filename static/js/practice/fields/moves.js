@@ -6,7 +6,7 @@ import { button } from "../../page/buttons.js";
 import { showDialog } from "../../page/dialog.js";
 import { errorLine, Task } from "../task.js";
 import { openRoom, releaseRoom } from "../../room/session.js";
-import { LESSON_EDITION } from "../../raft/editions.js";
+import { DEFAULT_LESSON_EDITION } from "../../raft/editions.js";
 import { describeTimerRule } from "../../raft/puzzles.js";
 import { t } from "../../words/translate.js";
 
@@ -194,7 +194,7 @@ function createPuzzle(field, { id, part, value, change, redraw, preview, hints, 
 
   const open = () =>
     task.run(async () => {
-      const seat = await openRoom({ script: script + lines.join("\n"), edition: LESSON_EDITION });
+      const seat = await openRoom({ script: script + lines.join("\n"), edition: DEFAULT_LESSON_EDITION });
       if (destroyed) return releaseRoom(seat);
       const previewRun = preview && ((/** @type {string[]} */ run) => preview({ [field.name]: run }));
       removeLab = showLab({

@@ -9,7 +9,7 @@ import { button } from "../../page/buttons.js";
 import { html, mount, render } from "../../page/html.js";
 import { api, reporting, say } from "../courses/page.js";
 import { at } from "../../page/base.js";
-import { LESSON_EDITION } from "../../raft/editions.js";
+import { DEFAULT_LESSON_EDITION } from "../../raft/editions.js";
 import { NoRoom, openRoom } from "../../room/session.js";
 import { t } from "../../words/translate.js";
 import { confirmAction } from "../shared/dialog.js";
@@ -29,7 +29,7 @@ const REPLACE_DIALOG = {
 
 /** @param {string} script */
 const openScript = (script) =>
-  openRoom({ script, edition: LESSON_EDITION }).catch((error) => {
+  openRoom({ script, edition: DEFAULT_LESSON_EDITION }).catch((error) => {
     throw error instanceof NoRoom ? new ApiError("no_room", error.message) : error;
   });
 

@@ -1,6 +1,6 @@
 """Decoding of text files, and escaping of text for terminals."""
 
-import codecs
+import json
 import re
 from typing import Final
 
@@ -25,21 +25,12 @@ class Decoding(Texts):
     mixed_encodings = Text("part of the file may be UTF-16, as PowerShell appends it; save the file as UTF-8")
 
 
-# UTF-32 comes first, because its byte-order mark starts with that of UTF-16.
-_MARKS: Final = (
-    (codecs.BOM_UTF8, "utf-8"),
-    (codecs.BOM_UTF32_LE, "utf-32-le"),
-    (codecs.BOM_UTF32_BE, "utf-32-be"),
-    (codecs.BOM_UTF16_LE, "utf-16-le"),
-    (codecs.BOM_UTF16_BE, "utf-16-be"),
-)
 _NO_TEXT: Final = (
     (b"PK\x03\x04", Decoding.zip_archive()),
     (b"\xd0\xcf\x11\xe0", Decoding.office_document()),
     (b"\x1f\x8b", Decoding.gzip_archive()),
     (b"%PDF-", Decoding.pdf()),
 )
-_SAMPLE_BYTES: Final = 1024
 _UNSHOWN: Final = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028\u2029\u202a-\u202e\u2066-\u2069\ud800-\udfff\ufeff]")
 """Control characters, line breaks, bidirectional marks and lone surrogates."""
 
@@ -71,22 +62,20 @@ class TextError(ValueError):
 def text_of(content: bytes) -> str:
     """Decode a file, remove its byte-order mark, and normalize line endings.
 
-    Accepts UTF-8 and UTF-16, with or without a mark. Raises TextError for other encodings: they are hard to tell apart,
-    and a wrong guess would silently corrupt names.
+    Accepts UTF-8, UTF-16 and UTF-32, as `json.loads` does. Raises TextError for other encodings: they are hard to tell
+    apart, and a wrong guess would silently corrupt names.
     """
     for beginning, kind in _NO_TEXT:
         if content.startswith(beginning):
             raise TextError(1, 1, kind, Decoding.save_as_text())
-    encoding, start = _encoding(content)
+    encoding = json.detect_encoding(content)
     try:
-        text = _plain_lines(content[start:].decode(encoding))
+        text = _plain_lines(content.decode(encoding))
     except UnicodeDecodeError as error:
-        at = start + error.start
-        before = _plain_lines(content[start:at].decode(encoding))
-        name = encoding.removesuffix("-le").removesuffix("-be").upper()
-        raise _error_after(
-            before, Decoding.invalid_byte(byte=f"{content[at]:02X}", encoding=name), Decoding.save_as_utf8()
-        ) from None
+        before = _plain_lines(error.object[: error.start].decode(encoding))
+        name = error.encoding.removesuffix("-le").removesuffix("-be").upper()
+        found = Decoding.invalid_byte(byte=f"{error.object[error.start]:02X}", encoding=name)
+        raise _error_after(before, found, Decoding.save_as_utf8()) from None
     if "\0" in text:
         advice = Decoding.mixed_encodings()
         raise _error_after(text[: text.index("\0")], Decoding.zero_byte(), advice)
@@ -96,20 +85,6 @@ def text_of(content: bytes) -> str:
 def printable(text: str) -> str:
     """Escape the characters that could move a terminal's cursor or break the line."""
     return _UNSHOWN.sub(lambda found: f"\\u{ord(found[0]):04x}", text)
-
-
-def _encoding(content: bytes) -> tuple[str, int]:
-    """Return the detected encoding and the length of the byte-order mark."""
-    for mark, encoding in _MARKS:
-        if content.startswith(mark):
-            return encoding, len(mark)
-    # In UTF-16, each ASCII character has a zero byte beside it, always on the same side.
-    first_line = content[:_SAMPLE_BYTES].partition(b"\n")[0]
-    sample = content[: len(first_line) + 2]
-    first, second = sample[::2].count(0), sample[1::2].count(0)
-    if max(first, second) * 20 >= len(sample) and max(first, second) > 4 * min(first, second):
-        return ("utf-16-be" if first > second else "utf-16-le"), 0
-    return "utf-8", 0
 
 
 def _plain_lines(text: str) -> str:

@@ -15,7 +15,7 @@ from app.cli.grade_choices import LAYOUTS, ChoiceNeededError, add_choice_options
 from app.cli.grade_outputs import add_output_options, check_output_options, gradebook_people, write_grades
 from app.cli.keys import add_key_options, key_of, local_key
 from app.cli.progress import ProgressBar
-from app.cli.table_files import roster_in
+from app.cli.table_files import add_encoding_option, roster_in, text_encoding
 
 if TYPE_CHECKING:
     from app.learning.judging.assignment import GradedLesson
@@ -59,6 +59,10 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     add_key_options(parser)
     parser.add_argument("--names", action="store_true", help="show students' names instead of pseudonyms")
     parser.add_argument("--roster", metavar="FILE", type=Path, help="CSV: participant,name,id,login,email of students")
+    add_encoding_option(parser)
+    parser.add_argument(
+        "--zip-encoding", type=text_encoding, default="utf-8", metavar="NAME", help="that of names in archives (UTF-8)"
+    )
     parser.add_argument(
         "--tests", action="store_true", help="grade your own reports of `orbital-raft test --json`, one per student"
     )
@@ -90,13 +94,15 @@ def execute(chosen: argparse.Namespace) -> int:
 def _grade(chosen: argparse.Namespace) -> int:
     _check_options(chosen)
     key = key_of(chosen) or local_key()
-    roster = roster_in(chosen.roster)
+    roster = roster_in(chosen.roster, chosen.encoding)
     gradebook = gradebook_people(chosen)
     submissions = _find(chosen, key)
     choices = choices_of(chosen, submissions.assignments)
 
     def grade(found: Submissions) -> ClassGrades:
         grades = found.grades(choices, key, roster, gradebook, with_names=chosen.names)
+        if notes := grades.name_notes:
+            raise FileError(f"{notes[0]} Or add --zip-encoding, such as gbk (China) or cp850 (Western Europe).")
         if needed := [each for each in grades.open_choices if each.prevents(chosen.form)]:
             raise ChoiceNeededError(needed, found.handed_in)
         return grades
@@ -123,7 +129,7 @@ def _find(chosen: argparse.Namespace, key: bytes | None) -> Submissions:
     from app.teaching.grading.submissions import Submissions
     from app.teaching.grading.work import named_revisions
 
-    inventory = take_inventory(chosen.traces)
+    inventory = take_inventory(chosen.traces, chosen.zip_encoding)
     lecture = _lecture_in(inventory, chosen, key)
     if lecture is not None:
         assignments = lecture.assignments

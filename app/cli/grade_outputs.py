@@ -77,7 +77,7 @@ def gradebook_people(chosen: argparse.Namespace) -> list[Person]:
     from app.teaching.grading.formats.exports import people_in
 
     with _naming_options():
-        return people_in(chosen.form, table_in(chosen.gradebook)) if chosen.gradebook is not None else []
+        return people_in(chosen.form, table_in(chosen.gradebook, chosen.encoding)) if chosen.gradebook else []
 
 
 def write_grades(chosen: argparse.Namespace, grades: ClassGrades, sources: Mapping[str, Source]) -> None:
@@ -104,7 +104,7 @@ def _whole(chosen: argparse.Namespace, book: Book, naming: Naming) -> str:
     from app.teaching.grading.formats.exports import Destination, export
     from app.teaching.grading.formats.telling import revision_notes
 
-    gradebook = table_in(chosen.gradebook) if chosen.gradebook is not None else None
+    gradebook = table_in(chosen.gradebook, chosen.encoding) if chosen.gradebook is not None else None
     destination = Destination(gradebook, chosen.assignment, chosen.maximum, keep_higher=not chosen.overwrite)
     with _naming_options():
         exported = export(chosen.form, book, naming, destination)

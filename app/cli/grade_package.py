@@ -12,7 +12,7 @@ from app.cli.files import FileError, check_writable, print_error
 from app.cli.grade import add_lesson_options, assignments_for
 from app.cli.grade_choices import add_choice_options, choices_of
 from app.cli.keys import add_key_options, key_of, local_folder
-from app.cli.table_files import roster_in
+from app.cli.table_files import add_encoding_option, roster_in
 from app.common import shell
 from app.teaching.autograders.toolchains import LANGUAGES, Toolchain
 
@@ -47,6 +47,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument(
         "--roster", metavar="FILE", type=Path, help="CSV: participant,name,email; students must submit their own traces"
     )
+    add_encoding_option(parser)
     add_key_options(parser)
     group = parser.add_argument_group("grading students' own Raft")
     group.add_argument("--program", action="store_true", help="grade programs, not traces of a lesson")
@@ -95,7 +96,7 @@ def _of_lesson(args: argparse.Namespace) -> tuple[GradedLesson, bytes, Sequence[
     assignments, key = assignments_for(args), key_of(args)
     assignment = choices_of(args, assignments).apply(assignments)[args.lesson]
     _check_unsigned(assignment.rubric.unsigned, key)
-    content = grade_package(assignment, key, roster_in(args.roster))
+    content = grade_package(assignment, key, roster_in(args.roster, args.encoding))
     return assignment, content, (NO_KEY if key is None else KEY_INSIDE, OWNERSHIP_NOTE)
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import argparse
 from collections.abc import Mapping
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -15,30 +16,47 @@ MAX_BYTES: Final = 64 * 1024 * 1024
 """The maximum size of a roster or gradebook."""
 
 
-def roster_in(path: Path | None) -> Mapping[str, Person]:
+def add_encoding_option(parser: argparse.ArgumentParser) -> None:
+    """Add --encoding, for the tables that other options name."""
+    parser.add_argument(
+        "--encoding", type=text_encoding, default="", metavar="NAME", help="the encoding of CSV that isn't Unicode"
+    )
+
+
+def text_encoding(name: str) -> str:
+    """Check the value of an option that names an encoding."""
+    try:
+        "a".encode(name or "utf-8")
+    except LookupError:
+        raise argparse.ArgumentTypeError(f"{name!r} is no encoding; examples are cp1252, cp850 and gbk") from None
+    return name
+
+
+def roster_in(path: Path | None, encoding: str = "") -> Mapping[str, Person]:
     """Read a roster, or return an empty one if `path` is None. Raises FileError and RosterError."""
     from app.teaching.roster_files.parser import parse_roster, read_roster
 
     if path is None:
         return {}
-    text = table_in(path)
+    text = table_in(path, encoding)
     roster = read_roster(text)
     if unused := parse_roster(text).unused:
         print_error(f"{path}: these columns are not used: {', '.join(unused)}")
     return roster
 
 
-def table_in(path: Path) -> str:
-    """Read a workbook or a CSV file, and say what is guessed or left out. Raises FileError."""
-    from app.teaching.roster_files.table_files import TableFileError, read_with_notes
+def table_in(path: Path, encoding: str = "") -> str:
+    """Read a workbook or a CSV file, and say what is left out. Raises FileError."""
+    from app.teaching.roster_files.table_files import TableFileError, UnknownEncodingError, read_with_notes
 
     content = read_whole(str(path), MAX_BYTES)
     try:
-        table, notes = read_with_notes(content)
+        table, notes = read_with_notes(content, encoding)
+    except UnknownEncodingError as error:
+        options = "; ".join(f"{name} ({names})" for name, names in error.readings.items())
+        raise FileError(f"{path}: {error}, or name the right spelling with --encoding: {options}") from None
     except TableFileError as error:
         raise FileError(f"{path}: {error}") from None
-    if table.encoding:
-        print_error(f"{path} is not UTF-8, so it is read as {table.encoding}; check: {table.readings[table.encoding]}")
     if table.sheet:
         print_error(f"{path} has several sheets; only {table.sheet!r} is read")
     for note in notes:

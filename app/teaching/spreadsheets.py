@@ -16,11 +16,6 @@ from raft_core.phrase import Text, Texts
 DELIMITERS: Final = (",", ";", "\t")
 _SAMPLE_ROWS: Final = 50
 """The number of rows sampled to detect the delimiter."""
-_NOT_WESTERN: Final = re.compile(
-    r"[^\t\n\r -~\xa0À-ÖØ-öø-ÿŠšŽžŒœ’“”–—\xb4°ºª€]"
-    r"|[À-ÿ]{4}|(?<![A-Za-zÀ-ÿ])[À-ÿ]{2,}(?![A-Za-zÀ-ÿ])|[a-z][À-ÞŠŽŒ]|[a-z][–—][a-z]"
-)
-"""Matches what other encodings look like when they are read as Windows-1252."""
 _NUMBER: Final = re.compile(
     r"(?P<whole>[+-]?(?:[0-9]*|[1-9][0-9]{0,2}(?P<group>[.,'’\s])[0-9]{3}(?:(?P=group)[0-9]{3})*))"
     r"(?:(?!(?P=group))(?P<mark>[.,])(?P<fraction>[0-9]+))?(?<=[0-9])"
@@ -94,12 +89,6 @@ def is_markup(text: str) -> bool:
     """Return whether a text is HTML or XML, which some programs save under the name of a workbook."""
     tags = "html|head|meta|title|link|style|script|body|div|table|form|center|font|span|h[1-6]|p|b|br"
     return bool(re.match(rf"\s*<(!|\?xml|({tags})[\s>])", text, re.IGNORECASE))
-
-
-def decode_western(content: bytes) -> str | None:
-    """Decode Windows-1252, which is Excel's ordinary CSV, or return None if the result is not plausible text."""
-    text = content.decode("cp1252", errors="replace")
-    return None if _NOT_WESTERN.search(text) else text.replace("\r\n", "\n").replace("\r", "\n")
 
 
 def for_excel(text: str) -> str:

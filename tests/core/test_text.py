@@ -28,10 +28,6 @@ def test_all_supported_encodings_give_the_same_text(saved: bytes) -> None:
     assert text_of(saved) == CLEAN
 
 
-def test_utf_16_without_a_bom_is_detected() -> None:
-    assert text_of("姓名\n李\n".encode("utf-16-le")) == "姓名\n李\n"
-
-
 def test_boms_of_concatenated_files_are_removed() -> None:
     part = "one\r\n".encode("utf-8-sig")
     assert text_of(part + part) == "one\none\n"
@@ -50,6 +46,8 @@ def test_an_empty_file_is_an_empty_text(content: bytes) -> None:
     ("content", "line", "column", "says"),
     [
         ("one\r\ntwo é".encode("cp1252"), 2, 5, "found the byte 0xE9, which is not UTF-8; save the file as UTF-8"),
+        (b"\xef\xbb\xbfab\xe9", 1, 3, "found the byte 0xE9, which is not UTF-8"),
+        ("姓名\n李\n".encode("utf-16-le"), 1, 1, "save the file as UTF-8"),
         ("名字\n".encode("gbk"), 1, 1, "which is not UTF-8"),
         ("ab\n".encode("utf-16")[:-1], 1, 3, "which is not UTF-16"),
         (b"one\n" + "two\n".encode("utf-16-le"), 2, 2, "as PowerShell appends it"),

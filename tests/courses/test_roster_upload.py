@@ -119,7 +119,11 @@ def test_list_of_addresses_keeps_known_names_and_gets_real_ones_later(serve):
 def test_uploaded_file_is_converted_with_its_notes(serve):
     who = Term.create(serve()).owner
     content = b64encode("姓名,状态\n王小明,\n李华,退课\n".encode("gbk")).decode()
-    table = who.ask("POST", "/api/tables", {"content": content})
+    for encoding in ("", "no such"):
+        refusal = who.ask("POST", "/api/tables", {"content": content, "encoding": encoding}, 422)
+        assert "isn't UTF-8" in refusal["says"]
+        assert refusal["readings"]["gb18030"] == "王小明, 李华, 退课"
+    table = who.ask("POST", "/api/tables", {"content": content, "encoding": "gb18030"})
     assert (table["encoding"], table["notes"]) == (
         "gb18030",
         ["1 person is left out because of their status, such as “退课”."],

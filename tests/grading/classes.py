@@ -158,7 +158,7 @@ class _UnflaggedEntry(zipfile.ZipInfo):
     """An entry as macOS writes it: in UTF-8 with separate accents, and without the flag that says so."""
 
     def _encodeFilenameFlags(self):  # noqa: N802 - overrides zipfile's
-        return unicodedata.normalize("NFD", self.filename).encode(), self.flag_bits
+        return unicodedata.normalize("NFD", self.filename).encode(), 0
 
 
 def zipped(files, *, is_from_mac=False):

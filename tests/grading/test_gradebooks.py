@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import csv
 import io
+import re
 from pathlib import Path
 
 import pytest
 
 from app.cli import main
-from app.cli.table_files import roster_in
 from app.teaching.grading.formats.export_texts import ExportError
 from app.teaching.grading.formats.exports import Destination, export
 from app.teaching.grading.naming import Naming, Person, RosterError, read_roster
@@ -137,17 +137,19 @@ def test_invalid_roster_error_quotes_its_header() -> None:
         read_roster("who,what\na,b\n")
 
 
-def test_guessed_encoding_of_a_roster_is_shown_with_its_names(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_a_roster_that_is_not_unicode_needs_its_encoding(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     """Guessing the encoding could garble a name and leave that student without a grade."""
     trace, roster = tmp_path / "ada.jsonl", tmp_path / "roster.csv"
     trace.write_bytes(signed(session()))
-    roster.write_bytes("participant;name\nzoe;Zoë\n".encode("cp1252"))
-    assert roster_in(roster) == {"zoe": Person("Zoë")}
-    assert "read as cp1252; check: Zoë" in capsys.readouterr().err
-    roster.write_bytes("participant;name\nzoe;Зоя\n".encode("cp1251"))
-    assert roster_in(roster) == {"zoe": Person("Зоя")}
+    roster.write_bytes("participant;name\nAda;Зоя\n".encode("cp1251"))
+    command = ["grade", str(trace), "--roster", str(roster), "--names", "--unsigned", "100"]
+    assert main(command) == 2
+    assert re.search(r"isn't UTF-8.* --encoding: .*cp1251 \(Зоя\)", capsys.readouterr().err)
+    assert main([*command, "--encoding", "cp1251"]) == 0
+    assert "Зоя" in capsys.readouterr().out
+    with pytest.raises(SystemExit):
+        main([*command, "--encoding", "base64"])
+    assert "'base64' is no encoding" in capsys.readouterr().err
     roster.write_bytes(b"\xd0\xcf\x11\xe0\0\0")
     assert main(["grade", str(trace), "--roster", str(roster)]) == 2
     assert "save it as .xlsx or as CSV" in capsys.readouterr().err

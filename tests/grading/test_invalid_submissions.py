@@ -5,7 +5,6 @@ from __future__ import annotations
 import base64
 import gzip
 import io
-import tracemalloc
 import zipfile
 from pathlib import Path
 
@@ -15,7 +14,6 @@ from app.cli import main
 from app.teaching.grading import pages, sources
 from app.teaching.grading.sources import MAX_BYTES, Source, SourceError, find
 from app.teaching.grading.work import grade_all
-from app.teaching.grading.zip_entries import read_start
 from raft_core import ENGINE_VERSION
 from tests.grading.sessions import KEY, LESSON, changed, graded, grader, session, signed
 
@@ -258,22 +256,20 @@ def test_each_file_past_a_limit_is_refused_by_name_and_the_rest_are_graded(tmp_p
     for result, (name, (_, reason)) in zip(results, refused.items(), strict=True):
         assert (result.file, result.status) == (f"all.zip > {name}", "unreadable")
         assert reason in result.reason
-    assert deflate.score == bzip2.score == lzma.score == 15
+    assert deflate.score == 15
+    assert "isn't compressed with Deflate" in bzip2.reason
+    assert lzma.reason == bzip2.reason
 
 
-@pytest.mark.parametrize("method", [zipfile.ZIP_BZIP2, zipfile.ZIP_LZMA])
-def test_no_more_of_an_entry_is_unpacked_than_is_asked_for(method):
-    content = io.BytesIO()
-    with zipfile.ZipFile(content, "w", method) as written:
-        written.writestr("zeros", bytes(8 * 1024**2))
-    with zipfile.ZipFile(content) as opened:
-        tracemalloc.start()
-        try:
-            assert read_start(opened, opened.getinfo("zeros"), 100) == bytes(100)
-            # LZMA needs 8 MiB for its dictionary.
-            assert tracemalloc.get_traced_memory()[1] < 12 * 1024**2
-        finally:
-            tracemalloc.stop()
-        opened.getinfo("zeros").CRC += 1
-        with pytest.raises(zipfile.BadZipFile):
-            read_start(opened, opened.getinfo("zeros"), MAX_BYTES)
+@pytest.mark.parametrize(
+    "page",
+    [
+        '<!doctype html><meta name="author" content="Zoë">'.encode("cp1252"),
+        '<!doctype html><meta name="author" content="Zo\ud800">'.encode("utf-16", "surrogatepass"),
+    ],
+    ids=["cp1252", "utf-16"],
+)
+def test_invalid_bytes_in_the_name_on_saved_work_are_not_replaced(tmp_path, page):
+    (tmp_path / "work.html").write_bytes(page)
+    (source,) = find([str(tmp_path)])
+    assert "the name in the file isn't UTF-8" in source.problem

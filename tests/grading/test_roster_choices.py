@@ -11,7 +11,8 @@ ENGLISH = ["Ann Sample", "Bob Example", "Cy Testerson", "Di Placeholder", "Ed Du
 
 
 def read(name, sheets=()):
-    return read_table_file(Path(f"tests/golden/rosters/roster-{name}").read_bytes(), sheets=sheets)
+    encoding = {"croatian.csv": "cp1250", "japanese-rishusha.csv": "cp932"}.get(name, "")
+    return read_table_file(Path(f"tests/golden/rosters/roster-{name}").read_bytes(), encoding, sheets)
 
 
 def names(table):

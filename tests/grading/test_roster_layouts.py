@@ -117,10 +117,10 @@ def as_workbook(rows, draw, _):
     return write_archive(files)
 
 
-def read(content):
-    """Return the students, and the messages about them. A guessed encoding does not count as one."""
+def read(content, encoding=""):
+    """Return the students, and the messages about them."""
     try:
-        table = parse_roster(read_table_file(content).text)
+        table = parse_roster(read_table_file(content, encoding).text)
         table.check()
     except (RosterError, TableFileError) as error:
         return [], [str(error)]
@@ -135,7 +135,7 @@ def test_any_layout_gives_the_same_students_or_a_message(write, count):
         draw = Random(seed)  # noqa: S311 - no secret
         encoding = draw.choice(list(CLASSES))
         rows = draw_rows(draw, encoding)
-        students, messages = read(write(rows, draw, encoding))
+        students, messages = read(write(rows, draw, encoding), encoding)
         right += students == students_of(encoding)
         # A second address always gets a message, which must not excuse another difference.
         messages = [each for each in messages if "several addresses" not in each]

@@ -6,29 +6,12 @@ import pytest
 from openpyxl import Workbook
 
 from app.common.archives import read_archive, write_archive
-from app.teaching.roster_files.table_files import TableFileError, read_table_file
+from app.teaching.roster_files.table_files import TableFileError, UnknownEncodingError, read_table_file
 
 NAMES = [
     ("cp1252", "José Núñez,Zoë Müller,Søren Ågren"),
-    ("cp1252", "José Peñalar,María Muñoz,Iñaki Ibáñez"),
-    ("cp1252", "Hélène Lefèvre,François Bézier,Irène Noël"),
-    ("cp1252", "João Gonçalves,Inês Simões,Antônio Araújo"),
-    ("cp1252", "Jörg Müller,Günther Weiß,Käthe Schön"),
-    ("cp1252", "Søren Kjær,Bjørn Sæther,Åse Næss"),
-    ("cp1252", "Niccolò Cantù,Mosè Calì,Nicolò Foà"),
-    ("cp1252", "Þórður Guðmundsson,Sigríður Ólafsdóttir,Ævar Örn"),
-    ("cp1252", "Päivi Mäkinen,Väinö Hämäläinen,Åsa Öberg"),
-    ("cp1252", "Benoît Châtelain,Jérôme Lemaître,Anaïs Côté"),
-    ("cp1252", "Siobhán Ó Sé,Seán Ó Briain,Róisín Ní Néill"),
-    ("cp1250", "Jiří Novák,Tomáš Dvořák,Kateřina Černá"),
-    ("cp1250", "Ivan Kovačić,Ana Perić,Đuro Šarić"),
-    ("cp1250", "Szőke Gergő,Szűcs Ildikó,Erdős Pál"),
-    ("cp1250", "Ştefan Bălan,Mădălina Ionescu,Ionuţ Pătraşcu"),
     ("cp1250", "Łukasz Wiśniewski,Michał Dąbrowski,Żaneta Król"),
-    ("cp1250", "Ľubomír Kováč,Štefan Ďurica,Mária Tóthová"),
-    ("cp1250", "Žiga Zupančič,Nejc Kovač,Špela Potočnik"),
     ("cp1257", "Jānis Bērziņš,Līga Kalniņa,Mārtiņš Ozoliņš"),
-    ("cp1257", "Rūta Kazlauskaitė,Eglė Žukauskienė,Kęstutis Stankevičius"),
     ("cp1254", "Ayşe Yılmaz,Çağla Şahin,İbrahim Doğan"),  # noqa: RUF001
     ("cp1251", "Иванов Иван,Петрова Анна,Сидоров Олег"),
     ("koi8-r", "Иванов Иван,Петрова Анна,Сидоров Олег"),
@@ -66,16 +49,19 @@ def with_sheet(change):
 
 
 @pytest.mark.parametrize(("encoding", "accented"), NAMES)
-def test_encoding_is_found_from_a_few_names_among_english_ones(encoding, accented):
-    names = [*accented.split(","), *["Ann Smith"] * 20]
+def test_text_that_is_not_unicode_is_refused_with_the_right_spelling_among_its_readings(encoding, accented):
+    names = accented.split(",")
     text = "Name,Email\n" + "".join(f"{name},st{at}@example.edu\n" for at, name in enumerate(names))
-    assert read_table_file(text.encode(encoding)).text == text
+    with pytest.raises(UnknownEncodingError, match="isn't UTF-8") as refused:
+        read_table_file(text.encode(encoding))
+    right = next(name for name, spelled in refused.value.readings.items() if spelled == ", ".join(names[-3:]))
+    assert read_table_file(text.encode(encoding), right).text == text
 
 
-def test_another_reading_can_be_chosen():
-    content = "Name\nZoë\n".encode("cp1252")
-    assert read_table_file(content).readings["cp1251"] == "Zoл"
-    assert read_table_file(content, "cp1251").text == "Name\nZoл\n"
+def test_an_encoding_applies_only_to_text_that_is_not_unicode_and_has_to_fit():
+    assert read_table_file("Name\nZoë\n".encode(), "cp1251").text == "Name\nZoë\n"
+    with pytest.raises(UnknownEncodingError):
+        read_table_file("Name\nZoë\n".encode("cp1252"), "gbk")
 
 
 def test_ids_in_a_workbook_are_as_excel_shows_them():

@@ -88,6 +88,12 @@ async function upload(files) {
   return { text, said: sent.flatMap((action) => action.type === "toast" ? [action.says] : []) };
 }
 
+Deno.test("of several logs, one with an invalid byte is refused by name", async () => {
+  const files = [new File(["one\n"], "a.log"), new File([new Uint8Array([0x5a, 0x6f, 0xeb, 0x0a])], "b.log")];
+  const said = ["b.log: The file isn't UTF-8. Save it as UTF-8 and open it again."];
+  assert.deepEqual(await upload(files), { text: undefined, said });
+});
+
 Deno.test("gzipped scrapes are uploaded with their dates and needed metrics, and without the rest", async () => {
   const kept = [
     "Wed Dec 30 10:05:32 UTC 2026",

@@ -194,7 +194,7 @@ def _count_own_acts(trace: Trace) -> int:
 
 def _unreadable(file: str, content: bytes, reason: str) -> Result:
     """Return the result for an unparsable trace, with the participant from its header if that is readable."""
-    header = read_header(content.partition(b"\n")[0].decode("utf-8", "replace"))
+    header = read_header(content.partition(b"\n")[0].decode())
     if header is None:
         return Result(file, "unreadable", reason)
     lesson, _, scenario = header.lesson.partition("/")

@@ -56,14 +56,15 @@ def is_damaged(page: bytes) -> bool:
 def _as_utf8(page: bytes) -> bytes:
     """Undo what editors on Windows do to a file that is saved again."""
     if page.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)):
-        return page.decode("utf-16", "replace").encode()
+        # The page may be cut off. Invalid characters stay invalid.
+        return codecs.getincrementaldecoder("utf-16")("surrogatepass").decode(page).encode(errors="surrogatepass")
     return page.removeprefix(codecs.BOM_UTF8)
 
 
 def author_of(page: bytes) -> str:
-    """Return the name that a student has put on their saved work, or an empty string."""
+    """Return the name that a student has put on their saved work, or an empty string. Raises UnicodeDecodeError."""
     found = AUTHOR.search(_as_utf8(page))
-    return unescape(found[1].decode("utf-8", "replace")) if found is not None else ""
+    return unescape(found[1].decode()) if found is not None else ""
 
 
 def browser_of(page: bytes) -> str:

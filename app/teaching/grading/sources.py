@@ -27,7 +27,7 @@ from app.teaching.grading.pages import (
     traces_in,
 )
 from app.teaching.grading.texts import Grades
-from app.teaching.grading.zip_entries import open_archive, read_start
+from app.teaching.grading.zip_entries import open_archive
 
 MAX_BYTES: Final = 32 * 1024 * 1024
 """The maximum size of a trace. A session with 500 interventions takes 60 KB."""
@@ -50,8 +50,10 @@ GRADING: Final = "lecture.grading"
 HOMEWORK_GRADING: Final = "homework.grading"
 COMPANIONS: Final = (METADATA, "members.csv")
 """Non-trace files that are expected in an archive of submissions or of a lecture."""
-ZIP_ERRORS: Final = (zipfile.BadZipFile, NotImplementedError, zlib.error, RuntimeError, EOFError, KeyError)
+ZIP_ERRORS: Final = (zipfile.BadZipFile, zlib.error, RuntimeError, EOFError, KeyError, UnicodeDecodeError)
 """The exceptions that `zipfile` raises for a corrupt, encrypted or unsupported archive."""
+ZIP_METHODS: Final = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
+"""The methods with which `zipfile` can stop at a given size. With the others, a few kilobytes can hold gigabytes."""
 ZIP: Final = b"PK\x03\x04"
 EMPTY_ZIP: Final = b"PK\x05\x06"
 
@@ -67,7 +69,8 @@ class Source:
     `given` is the input path under which it was found, and `folders` lists the folders and archives in between.
     `problem` is set if the file is known to be unreadable. If the trace `is_in_page`, the last name in `inside` is made
     up from its branch. Saved work has the `author` that the student has typed, and the ID of their `browser`. It may
-    also have attempts at generated problems, and a `signature` of its `digest`.
+    also have attempts at generated problems, and a `signature` of its `digest`. `zip_encoding` is that of the
+    names in the archives.
     """
 
     path: Path
@@ -81,6 +84,7 @@ class Source:
     has_attempts: bool = False
     digest: str = ""
     signature: str = ""
+    zip_encoding: str = "utf-8"
 
     @property
     def name(self) -> str:
@@ -123,7 +127,7 @@ class Source:
             raise SourceError(self.problem)
         try:
             with self.path.open("rb") as file:
-                return _unpacked(file, self.inside, most)
+                return _unpacked(file, self.inside, most, self.zip_encoding)
         except OSError as error:
             raise SourceError(f"cannot be read: {error.strerror or error}") from None
 
@@ -162,7 +166,7 @@ def find(given: Sequence[str]) -> Iterator[Source]:
     yield from take_inventory(given).traces
 
 
-def take_inventory(given: Sequence[str]) -> Inventory:
+def take_inventory(given: Sequence[str], zip_encoding: str = "utf-8") -> Inventory:
     """Scan the given files, folders and archives. Raises SourceError if a path does not exist.
 
     An unreadable archive becomes a single source with a `problem`, so one bad submission does not prevent grading the
@@ -175,9 +179,9 @@ def take_inventory(given: Sequence[str]) -> Inventory:
             for file in sorted(path.rglob("*")):
                 folders = tuple(map(_composed, file.relative_to(path).parts[:-1]))
                 if file.is_file() and not any(_is_system_file(part) for part in (*folders, file.name)):
-                    _scan_file(file, folders, inventory)
+                    _scan_file(Source(file, folders=folders, zip_encoding=zip_encoding), inventory)
         elif path.exists():
-            _scan_file(path, (), inventory, is_given=True)
+            _scan_file(Source(path, zip_encoding=zip_encoding), inventory, is_given=True)
         else:
             raise SourceError(f"there is no file {name}")
         for sources in (inventory.traces, inventory.metadata, inventory.gradings):
@@ -185,8 +189,8 @@ def take_inventory(given: Sequence[str]) -> Inventory:
     return inventory
 
 
-def _scan_file(path: Path, folders: tuple[str, ...], inventory: Inventory, *, is_given: bool = False) -> None:
-    source = Source(path, folders=folders)
+def _scan_file(source: Source, inventory: Inventory, *, is_given: bool = False) -> None:
+    path, folders = source.path, source.folders
     try:
         with path.open("rb") as file:
             # Office documents are zip files too, so check the extension as well.
@@ -226,12 +230,12 @@ def _limited(files: Iterable[_Listed]) -> Iterator[_Listed]:
 def _listed(file: IO[bytes], above: Source, folders: tuple[str, ...]) -> Iterator[_Listed]:
     """Yield the files in an archive. One that cannot be unpacked gets a `problem`, and does not affect the others."""
     try:
-        with open_archive(file) as archive:
+        with open_archive(file, above.zip_encoding) as archive:
             for entry in archive.infolist():
                 parts = _parts(entry.filename)
                 if entry.is_dir() or any(_is_system_file(part) for part in parts):
                     continue
-                source = Source(above.path, (*above.inside, entry.filename), folders=(*folders, *parts[:-1]))
+                source = replace(above, inside=(*above.inside, entry.filename), folders=(*folders, *parts[:-1]))
                 try:
                     yield from _in_entry(archive, entry, source)
                 except SourceError as error:
@@ -258,9 +262,11 @@ def _in_page(page: Source, stem: str, content: bytes) -> list[Source]:
 
     A damaged page is returned itself, so that its student is listed.
     """
-    page = replace(page, author=author_of(content), browser=browser_of(content))
     try:
+        page = replace(page, author=author_of(content), browser=browser_of(content))
         files = read_files(content)
+    except UnicodeDecodeError:
+        raise SourceError(Grades.author_not_utf8()) from None
     except PageTooLargeError as error:
         raise SourceError(error.args[0]) from None
     inside = [f"{branch}/{stem}.trace.jsonl" for branch in files.traces]
@@ -283,12 +289,13 @@ def _composed(name: str) -> str:
 
 def _first_bytes(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> bytes:
     try:
-        return read_start(archive, entry, FIRST_BYTES)
+        with _open_entry(archive, entry) as file:
+            return file.read(FIRST_BYTES)
     except ZIP_ERRORS:
         return b""
 
 
-def _unpacked(file: IO[bytes], inside: tuple[str, ...], most: int) -> bytes:
+def _unpacked(file: IO[bytes], inside: tuple[str, ...], most: int, zip_encoding: str) -> bytes:
     if not inside:
         return _bounded(file, most)
     if not _is_zip(file):
@@ -297,11 +304,11 @@ def _unpacked(file: IO[bytes], inside: tuple[str, ...], most: int) -> bytes:
             raise SourceError("cannot be unpacked: this is neither an archive nor an offline page")
         return _bounded(io.BytesIO(found), most)
     try:
-        with open_archive(file) as archive:
+        with open_archive(file, zip_encoding) as archive:
             content = _entry(archive, inside[0], most)
     except ZIP_ERRORS as error:
         raise SourceError(f"cannot be unpacked: {error}") from None
-    return _unpacked(io.BytesIO(content), inside[1:], most)
+    return _unpacked(io.BytesIO(content), inside[1:], most, zip_encoding)
 
 
 def _entry(archive: zipfile.ZipFile, name: str, most: int = MAX_BYTES) -> bytes:
@@ -309,9 +316,16 @@ def _entry(archive: zipfile.ZipFile, name: str, most: int = MAX_BYTES) -> bytes:
     if archive.getinfo(name).file_size > most:
         raise SourceError(Grades.file_too_large(most // 1024**2))
     try:
-        return _bounded(io.BytesIO(read_start(archive, archive.getinfo(name), most + 1)), most)
+        with _open_entry(archive, archive.getinfo(name)) as file:
+            return _bounded(file, most)
     except ZIP_ERRORS as error:
         raise SourceError(f"cannot be unpacked: {error}") from None
+
+
+def _open_entry(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> IO[bytes]:
+    if entry.compress_type not in ZIP_METHODS:
+        raise SourceError(Grades.other_compression())
+    return archive.open(entry)
 
 
 def _bounded(file: IO[bytes], most: int) -> bytes:

@@ -19,6 +19,7 @@ from app.teaching.grading.sheet import Book, book_of
 from app.teaching.grading.sources import Inventory, Source
 from app.teaching.grading.submitters import Ambiguity, Bundle, list_files
 from app.teaching.grading.texts import Grades
+from app.teaching.grading.zip_entries import UNDECODED
 from app.teaching.roster_files.people import Person
 
 
@@ -49,6 +50,17 @@ class ClassGrades:
     assignments: Mapping[str, GradedLesson]
     attempts: Mapping[Source, Outcomes]
     open_choices: Sequence[OpenChoice]
+
+    @property
+    def name_notes(self) -> list[str]:
+        """A warning about the students who are known only by a name in an archive that could not be decoded."""
+        files = [
+            source
+            for bundle in self.owned.sorting.bundles
+            for source in bundle.sources
+            if UNDECODED in source.label and any(UNDECODED in each.person.name for each in bundle.submitters)
+        ]
+        return [Grades.names_not_utf8(list_files(files))] if files else []
 
     @property
     def same_file_notes(self) -> list[str]:

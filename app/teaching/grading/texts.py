@@ -55,6 +55,12 @@ class Grades(Texts):
     too_many_traces = Text("the page has more than {count} traces")
     archive_too_large = Text("the archive unpacks to more than {files} files or {size} MB")
     bad_archive = Text("the file cannot be opened as an archive: {error}")
+    other_compression = Text("it isn't compressed with Deflate; unpack the archive, or make it again with that method")
+    author_not_utf8 = Text("the name in the file isn't UTF-8; ask the student to save their work again")
+    names_not_utf8 = Text(
+        "These names in an archive aren't UTF-8, so their students can't be identified: {files}. "
+        "Unpack the archive on the computer that made it, and grade the folder."
+    )
 
     misfits = Text("These files don't fit the layout of the others: {files}")
     named_otherwise = Text("These file names look like Canvas's, but don't match the names typed in the files: {files}")

@@ -1,7 +1,8 @@
-"""Turns the file of a roster or gradebook into text: an Excel workbook, or CSV in any common encoding."""
+"""Turns the file of a roster or gradebook into text: an Excel workbook, CSV or an HTML table."""
 
 from __future__ import annotations
 
+import codecs
 import csv
 import io
 import re
@@ -17,7 +18,7 @@ from app.teaching.roster_files.columns import NAME_COLUMNS, columns_by_title
 from app.teaching.roster_files.html_tables import read_html_tables
 from app.teaching.roster_files.parser import MAX_TITLE_ROWS, RosterError, RosterTexts, parse_roster
 from app.teaching.roster_files.workbooks import WorkbookSheet, read_workbook
-from app.teaching.spreadsheets import TooManyRowsError, decode_western, is_markup
+from app.teaching.spreadsheets import TooManyRowsError, is_markup
 from raft_core.phrase import Text, Texts
 from raft_core.text import TextError, text_of
 
@@ -27,22 +28,9 @@ ENCODINGS: Final = (
     *("gb18030", "cp950", "big5hkscs", "cp932", "euc-jp", "cp949"),
     *("cp1251", "koi8-r", "cp866", "cp1253", "cp1255", "cp1256", "cp874"),
 )
-"""The encodings in which spreadsheets save CSV that is not Unicode."""
-_SIGNS: Final = {
-    "cp1250": re.compile(r"[øì]\w*[áíý]|[áíš]\w*[øì]|Èern|øej"),
-    "cp1254": re.compile(r"\bÝ[a-z]|[a-z]þ[aeý]|ýl[dm]|dýn|ðlu"),
-}
-"""Patterns of Czech and Turkish names that are decoded as Windows-1252, such as Jiøí and Yýlmaz."""
-_ALPHABETS: Final = {
-    "cp1250": ("čćđšž", "áéíóöőúüű", "ăâîşţ", "áäčďéěíĺľňóôŕřšťúůýž"),
-    "cp1257": ("āčēģīķļņšūž", "ąčęėįšųūž"),
-}
-"""The accented letters of Croatian, Hungarian, Romanian, Czech and Slovak; and of Latvian and Lithuanian."""
-_VIETNAMESE_ONLY: Final = re.compile(r"[\u1ea0-\u1ef9]")
-_NOT_VIETNAMESE: Final = re.compile(r"[^\0-\xbfàáâãèéêìíòóôõùúýăđĩũơư\u1ea0-\u1ef9\u2010-\u2026]")
+"""The encodings in which spreadsheets save CSV that is not Unicode. Nothing in such a file says which it has."""
 _CELL: Final = r'[^<>,;\t\r\n"]+'
 _CONTROL: Final = re.compile(r"[\x00-\x08\x0b-\x1f\x7f-\x9f\ue000-\uf8ff]")
-_HANJA: Final = re.compile(r"[\u3400-\u9fff\uf900-\ufaff]")
 
 
 class TableFileErrors(Texts):
@@ -52,10 +40,22 @@ class TableFileErrors(Texts):
     too_large = Text("the workbook is too large: {excess}; copy the list into a new one, or save it as CSV")
     other_columns = Text("the sheets “{first}” and “{other}” have different columns, so they cannot be read together")
     mixed_encodings = Text("only part of the file is UTF-8; save it again as CSV UTF-8")
+    not_unicode = Text("the file isn't UTF-8, so names could be misspelled; save it as .xlsx or as CSV UTF-8")
 
 
 class TableFileError(ValueError):
     """A file cannot be read as a table."""
+
+
+class UnknownEncodingError(TableFileError):
+    """A text file is not Unicode, and no encoding that fits it was given.
+
+    `readings` has a few of its names as each possible encoding would spell them.
+    """
+
+    def __init__(self, says: str, readings: Mapping[str, str] | None = None) -> None:
+        super().__init__(says)
+        self.readings = readings or {}
 
 
 @dataclass(slots=True, frozen=True)
@@ -63,7 +63,7 @@ class TableFile:
     """A table as text. `sheet_notes` say where it differs from the workbook.
 
     If a workbook has several sheets with content, `sheets` says which of them were read, and `sheet` is the first.
-    If the `encoding` had to be guessed, `readings` has a few names as each possible encoding would spell them.
+    A file that is not Unicode has the `encoding` that was given, and the `readings` of `UnknownEncodingError`.
     """
 
     text: str
@@ -75,7 +75,7 @@ class TableFile:
 
 
 def read_table_file(content: bytes, encoding: str = "", sheets: Collection[str] = ()) -> TableFile:
-    """Return a file's table. An `encoding` from its `readings`, and its `sheets`, replace the guesses.
+    """Return a file's table. `encoding` applies only to text that is not Unicode, and `sheets` replace the default.
 
     Raises TableFileError.
     """
@@ -111,63 +111,36 @@ def read_with_notes(content: bytes, encoding: str = "") -> tuple[TableFile, list
 def _decode(content: bytes, encoding: str) -> TableFile:
     with suppress(TextError):
         return TableFile(text_of(content))
-    texts = _decodings(content)
-    encoding = encoding if encoding in texts else _guess_encoding(content, texts)
-    readings = {name: ", ".join(_accented_cells(text)[-3:])[:80] for name, text in texts.items()}
-    return TableFile(texts[encoding], encoding=encoding, readings=readings)
-
-
-def _decodings(content: bytes) -> dict[str, str]:
-    """Return the text in each encoding that is possible. Raises TableFileError if there is none."""
-    if content.startswith(b"\xef\xbb\xbf"):
+    if content.startswith(codecs.BOM_UTF8):
         raise TableFileError(TableFileErrors.mixed_encodings())
-    texts = {}
-    for encoding in ENCODINGS:
-        with suppress(UnicodeDecodeError):
-            text = content.decode(encoding).replace("\r\n", "\n").replace("\r", "\n")
-            if not _CONTROL.search(text):
-                # Windows-1258 writes Vietnamese tones as separate characters.
-                texts[encoding] = unicodedata.normalize("NFC", text) if encoding == "cp1258" else text
-    if not texts:
+    readings = _list_readings(content)
+    if encoding and (text := _decode_as(content, encoding)):
+        return TableFile(text, encoding=encoding, readings=readings)
+    if not readings:
         raise TableFileError(TableFileErrors.not_a_table())
-    return texts
+    raise UnknownEncodingError(TableFileErrors.not_unicode(), readings)
 
 
-def _guess_encoding(content: bytes, texts: dict[str, str]) -> str:
-    """Return the encoding in which a column has a known title, or else the one that fits the names best."""
-    for encoding, text in texts.items():
-        if any(columns_by_title(_accented_cells("\n".join(text.split("\n")[:MAX_TITLE_ROWS]), min_length=2))):
-            return encoding
-    if _VIETNAMESE_ONLY.search(text := texts.get("cp1258", "").lower()) and not _NOT_VIETNAMESE.search(text):
-        return "cp1258"
-    guess, western = _detect_encoding(content, texts), decode_western(content)
-    if western is None:
-        return guess
-    # chardet takes many Spanish names for Central European ones, so Western text needs a sign of another language.
-    letters = {each for each in texts[guess].lower() if each.isalpha() and not each.isascii()}
-    if texts[guess] != western and any(letters <= set(alphabet) for alphabet in _ALPHABETS.get(guess, ())):
-        return guess
-    return next((name for name, sign in _SIGNS.items() if name in texts and sign.search(western)), "cp1252")
+def _decode_as(content: bytes, encoding: str) -> str:
+    """Return the text in an encoding, or "" if the content is no text in it."""
+    try:
+        text = content.decode(encoding).replace("\r\n", "\n").replace("\r", "\n")
+    except UnicodeError:
+        return ""
+    # Windows-1258 writes Vietnamese tones as separate characters.
+    return "" if _CONTROL.search(text) else unicodedata.normalize("NFC", text)
 
 
-def _detect_encoding(content: bytes, texts: dict[str, str]) -> str:
-    import chardet
-
-    candidates = [encoding for encoding in texts if encoding != "cp1258"] or list(texts)
-    # Chinese names can also be decoded as Korean, but then contain Hanja, which Korean lists do not use.
-    if _HANJA.search(texts.get("cp949", "")) and "cp949" in candidates and len(candidates) > 1:
-        candidates.remove("cp949")
-    # IDs, addresses and English names would outweigh the few cells that tell encodings apart.
-    sample = b" ".join(cell for cell in re.findall(_CELL.encode(), content) if not cell.isascii())
-    found = chardet.detect(sample, include_encodings=candidates, no_match_encoding=candidates[0], compat_names=False)
-    # chardet has one name for both extensions of Big5, and its own spelling of EUC-JP.
-    aliases = {"big5hkscs": "cp950" if "cp950" in texts else "big5hkscs", "euc_jis_2004": "euc-jp"}
-    guess = aliases.get(found["encoding"] or "", found["encoding"])
-    return guess if guess in candidates else candidates[0]
-
-
-def _accented_cells(text: str, min_length: int = 1) -> list[str]:
-    return [cell for cell in re.findall(_CELL, text) if not cell.isascii() and len(cell) >= min_length]
+def _list_readings(content: bytes) -> dict[str, str]:
+    """Return the last few cells that are not ASCII, in each possible encoding that gives a different text."""
+    encodings: dict[str, str] = {}
+    for encoding in ENCODINGS:
+        if text := _decode_as(content, encoding):
+            encodings.setdefault(text, encoding)
+    return {
+        encoding: ", ".join([cell for cell in re.findall(_CELL, text) if not cell.isascii()][-3:])[:80]
+        for text, encoding in encodings.items()
+    }
 
 
 # Sheets

@@ -17,7 +17,13 @@ from app.teaching.context import Context
 from app.teaching.roster.preview import preview_table, translate_preview
 from app.teaching.roster.texts import RosterNotes
 from app.teaching.roster.upload import MAX_ENTRIES, parse_upload
-from app.teaching.roster_files.table_files import TableFile, TableFileError, read_table_file
+from app.teaching.roster_files.table_files import (
+    ENCODINGS,
+    TableFile,
+    TableFileError,
+    UnknownEncodingError,
+    read_table_file,
+)
 from app.teaching.routes.requests import MAX_TABLE_BYTES, NO_STORE, Auth, Body
 from raft_core.phrase import Text, Texts
 
@@ -59,7 +65,9 @@ def tables_router(context: Context) -> APIRouter:
                 workers = context.workers.for_visitor(address)
                 table, notes = await workers.submit(_convert, body.content, body.encoding, body.sheets)
             except TableFileError as error:
-                raise RequestError("bad_file", as_sentence(message_of(error)), where="content", status=422) from None
+                details = {"readings": error.readings} if isinstance(error, UnknownEncodingError) else {}
+                says = as_sentence(message_of(error))
+                raise RequestError("bad_file", says, where="content", status=422, details=details) from None
         translate = context.words(request)
         texts = {"notes": [*table.sheet_notes, *notes], "sheet_notes": table.sheet_notes}
         translated = {name: [translate(as_sentence(note)) for note in each] for name, each in texts.items()}
@@ -88,7 +96,7 @@ async def _read_upload(auth: Auth, request: Request) -> TableUpload:
 
 def _convert(content: bytes, encoding: str, sheets: list[str]) -> tuple[TableFile, list[str]]:
     """Return a file's table with its notes as a roster. It may be another kind of table, so nothing is refused."""
-    table = read_table_file(content, encoding, sheets)
+    table = read_table_file(content, encoding if encoding in ENCODINGS else "", sheets)
     try:
         return table, parse_upload(table.text).notes
     except RequestError as error:

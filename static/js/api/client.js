@@ -126,7 +126,7 @@ export async function ask(method, path, body, messages = {}, priority) {
  */
 export async function readText(file, limit = MAX_UPLOAD_BYTES) {
   if (await textExceeds(file, limit)) throw new ApiError("too_large", largerThan(limit));
-  return await textOf(file, true).catch(() => {
+  return await textOf(file).catch(() => {
     throw new ApiError("not_utf8", ...COMMON_ERRORS.not_utf8);
   });
 }

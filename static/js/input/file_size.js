@@ -1,7 +1,7 @@
 // Checks a file's size before it is sent. The server sees only the request, which has a limit of its own.
 
 import { t } from "../words/translate.js";
-import { textOf } from "./text_of_file.js";
+import { lossyTextOf } from "./text_of_file.js";
 
 export const [KIB, MIB, MB] = [1024, 1024 * 1024, 1_000_000];
 
@@ -21,5 +21,5 @@ export const largerThan = (limit) => t("The file is larger than {size}.", { size
  * @param {number} limit
  */
 export async function textExceeds(file, limit) {
-  return file.size > limit && (file.size > 2 * limit + 2 || (await textOf(file)).length > limit);
+  return file.size > limit && (file.size > 2 * limit + 2 || (await lossyTextOf(file)).length > limit);
 }

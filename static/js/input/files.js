@@ -8,7 +8,7 @@ import { staticSite } from "../page/base.js";
 import { acceptDrops, chooseFiles } from "./file_choice.js";
 import { formatSize, MIB, textExceeds } from "./file_size.js";
 import { DamagedGzip, decompress, isGzip } from "./gzip.js";
-import { textOf } from "./text_of_file.js";
+import { lossyTextOf, textOf } from "./text_of_file.js";
 import { isPage, openWorkFile } from "./work_file.js";
 
 /** Maximum file sizes that the server accepts. */
@@ -65,7 +65,7 @@ function tooLarge(name, kind) {
  */
 export async function openFile(file, send) {
   if (await isGzip(file)) return openTogether([file], send);
-  const head = await textOf(file.slice(0, HEAD)).catch(() => null);
+  const head = await lossyTextOf(file.slice(0, HEAD)).catch(() => null);
   if (head === null) {
     return send({
       type: "toast",
@@ -85,7 +85,7 @@ export async function openFile(file, send) {
     send({ type: "toast", says: t("Opening {name}", { name: file.name }) });
     return send({ type: "open_log", file, failed });
   }
-  const text = await textOf(file, true).catch(() => null);
+  const text = await textOf(file).catch(() => null);
   if (text === null) return failed(t("The file isn't UTF-8. Save it as UTF-8 and open it again."));
   send({ type: "toast", says: t("Opening {name}", { name: file.name }) });
   send({ type: "open", wanted: { [kind]: text }, failed });
@@ -150,6 +150,8 @@ async function openTogether(files, send) {
       return refuse(
         error instanceof DamagedGzip
           ? t("{name} is a truncated or damaged gzip file. Copy or compress it again.", { name: file.name })
+          : error instanceof TypeError
+          ? `${file.name}: ${t("The file isn't UTF-8. Save it as UTF-8 and open it again.")}`
           : t("{name} can't be read. If it's a folder, drop one of its files instead.", { name: file.name }),
       );
     }

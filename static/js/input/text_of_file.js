@@ -1,17 +1,30 @@
-// Decodes text files saved by editors and spreadsheets.
+// Decodes text files saved by editors and spreadsheets: UTF-8, or UTF-16 with a byte order mark, as PowerShell writes it.
+
+/** @type {Record<string, string>} */
+const MARKS = { "255,254": "utf-16le", "254,255": "utf-16be" };
 
 /**
- * Decode a file as UTF-8, or as UTF-16 (which PowerShell writes) if it starts with a byte order mark or a zero byte.
  * @param {Blob} blob
- * @param {boolean} [fatal] throw a TypeError for invalid bytes instead of replacing them
+ * @param {boolean} fatal
  */
-export async function textOf(blob, fatal = false) {
+async function decode(blob, fatal) {
   const bytes = new Uint8Array(await blob.arrayBuffer());
-  const mark = bytes[0] * 256 + bytes[1];
-  const encoding = mark === 0xfffe || bytes[1] === 0
-    ? "utf-16le"
-    : mark === 0xfeff || bytes[0] === 0
-    ? "utf-16be"
-    : "utf-8";
-  return new TextDecoder(encoding, { fatal }).decode(bytes);
+  return new TextDecoder(MARKS[bytes.subarray(0, 2).join()], { fatal }).decode(bytes);
 }
+
+/**
+ * Return a file's text.
+ * @param {Blob} blob
+ * @throws {TypeError} if it has an invalid byte or a zero byte
+ */
+export async function textOf(blob) {
+  const text = await decode(blob, true);
+  if (text.includes("\0")) throw new TypeError("not text");
+  return text;
+}
+
+/**
+ * Return a file's text with invalid bytes replaced, to find out what the file is. It must not be stored or sent.
+ * @param {Blob} blob
+ */
+export const lossyTextOf = (blob) => decode(blob, false);

@@ -3,7 +3,7 @@
 import { t } from "../words/translate.js";
 import { MIB } from "./file_size.js";
 import { decompress } from "./gzip.js";
-import { textOf } from "./text_of_file.js";
+import { lossyTextOf } from "./text_of_file.js";
 
 const RECORDING = /<script type="text\/plain" id="recording">([A-Za-z0-9+/=\s]+)<\/script>/;
 const MAX_PAGE_BYTES = 32 * MIB;
@@ -44,8 +44,9 @@ export async function readWorkFile(page) {
  * @param {(says: string) => void} failed
  */
 export async function openWorkFile(file, failed) {
-  const work = await readWorkFile(file.size > MAX_PAGE_BYTES ? "" : await textOf(file).catch(() => ""));
-  if (work.traces.length > 0) return work;
+  // The work itself is in Base64, so it survives an editor's change of encoding. The name may not.
+  const work = await readWorkFile(file.size > MAX_PAGE_BYTES ? "" : await lossyTextOf(file).catch(() => ""));
+  if (work.traces.length > 0) return work.name.includes("\ufffd") ? { ...work, name: "" } : work;
   failed(t("This file has no saved work, or the saved work is corrupted."));
 }
 

@@ -41,6 +41,7 @@ def test_unclear_roster_is_shown_in_a_table_where_columns_are_assigned(page, own
 
     owner.press("Upload a roster")
     dialog.get_by_label("Or choose a CSV or Excel file").set_input_files(f"{ROSTERS}/roster-windows-1252.csv")
+    dialog.get_by_label("Which spelling is right?").select_option("cp1252")
     expect(dialog.get_by_role("listitem")).to_have_text(["Changed: 1", "Not in this roster: 1", "New: 5"])
     submit_dialog(page, "Save the roster")
 
@@ -85,12 +86,16 @@ def test_withdrawals_are_decided_one_by_one_in_a_current_preview(page, own_serve
     watch.errors[:] = [said for said in watch.errors if "409" not in said]
 
 
-def test_first_upload_reads_a_workbook_and_closes_joining(page, own_server):
+def test_first_upload_reads_a_workbook_and_closes_joining(page, own_server, watch):
     fill_course(page, own_server)
     owner, dialog = create_course(page)
     owner.press("Upload a roster")
     file = dialog.get_by_label("Or choose a CSV or Excel file")
     file.set_input_files(f"{ROSTERS}/roster-gbk.csv")
+    expect(dialog.get_by_text("The file isn't UTF-8")).to_be_visible()
+    expect(dialog.get_by_label("Which spelling is right?")).to_have_value("")
+    expect(dialog.get_by_label("Roster", exact=True)).to_have_value("")
+    dialog.get_by_label("Which spelling is right?").select_option("gb18030")
     expect(dialog.get_by_role("cell", name="王小明", exact=True)).to_be_visible()
     dialog.get_by_label("Which spelling is right?").select_option("cp1252")
     expect(dialog.get_by_label("Roster", exact=True)).to_have_value(re.compile("ÍõÐ¡Ã÷"))
@@ -101,6 +106,7 @@ def test_first_upload_reads_a_workbook_and_closes_joining(page, own_server):
     submit_dialog(page, "Save the roster")
     page.get_by_role("link", name="Settings", exact=True).click()
     expect(page.get_by_label("Let students who aren't on the roster join")).not_to_be_checked()
+    watch.errors[:] = [said for said in watch.errors if "422" not in said]
 
 
 def test_list_of_a_class_without_a_course_is_corrected_in_its_table(page, own_server):

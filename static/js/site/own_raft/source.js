@@ -102,7 +102,7 @@ const upload = /** @type {HTMLInputElement} */ (byId("upload"));
 byId("open").addEventListener("click", () => upload.click());
 upload.addEventListener("change", async () => {
   const [file] = upload.files ?? [];
-  const text = file?.size <= MAX_FILE_BYTES ? await textOf(file, true).catch(() => null) : null;
+  const text = file?.size <= MAX_FILE_BYTES ? await textOf(file).catch(() => null) : null;
   upload.value = "";
   if (text !== null) replaceCode(text);
   else if (file?.size > MAX_FILE_BYTES) alert(largerThan(MAX_FILE_BYTES));

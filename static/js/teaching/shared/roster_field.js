@@ -107,8 +107,9 @@ export function createRosterField(
     await onRejection(async () => {
       const table = await own;
       if (own === reading) setText(table.text, table);
-    }, ({ fullMessage }) => {
+    }, ({ fullMessage, details: { readings } }) => {
       if (own !== reading) return;
+      if (readings) [source, form.encoding] = [{ text: "", readings }, ""];
       [form.text, wanted, reading, error] = ["", { text: "" }, null, fullMessage];
       shown = { request: wanted, preview: null };
       draw();
@@ -120,6 +121,8 @@ export function createRosterField(
     const titles = Object.keys(sheets);
     const reread = () => readFile({ encoding: form.encoding, sheets: titles.filter((title) => sheets[title]) });
     const spellings = Object.entries(readings).map(([name, names]) => [name, `${names} (${name})`]);
+    const isUndecided = spellings.length > 0 && !encoding;
+    const choices = isUndecided ? [["", t("Choose…")], ...spellings] : spellings;
     /** @param {string} title */
     const sheet = (title) =>
       tick(title, sheets[title], (isOn) => {
@@ -127,9 +130,9 @@ export function createRosterField(
         if (Object.values(sheets).includes(true)) void reread();
         else setText("", source);
       });
-    const notes = text.trim() ? sheet_notes : [...sheet_notes, t("The file doesn't list any students.")];
+    const notes = text.trim() || isUndecided ? sheet_notes : [...sheet_notes, t("The file doesn't list any students.")];
     return html`
-      ${encoding && field(t("Which spelling is right?"), form, "encoding", { choices: spellings, onInput: reread })}
+      ${choices.length > 0 && field(t("Which spelling is right?"), form, "encoding", { choices, onInput: reread })}
       ${titles.length > 0 &&
         html`<div class="list-ticks" role="group" aria-label="${t("Sheets to read")}"><b>${t("Sheets to read")}</b>${
           titles.map(sheet)

@@ -1,4 +1,4 @@
-// Reads the file of a roster or gradebook. The server converts workbooks, HTML, and text that is not Unicode.
+// Reads the file of a roster or gradebook. The server converts workbooks, HTML, and text in a chosen encoding.
 
 import { ApiError, ask } from "../../api/client.js";
 import { base64Of } from "../../input/base64.js";
@@ -8,7 +8,7 @@ import { textOf } from "../../input/text_of_file.js";
 /**
  * @typedef {object} TableFile
  * @property {string} text
- * @property {string} [encoding] set if it was guessed
+ * @property {string} [encoding] the one that was chosen, if the file is not Unicode
  * @property {Record<string, string>} [readings] some names in each possible encoding
  * @property {Record<string, boolean>} [sheets] whether each sheet was read, if there are several
  * @property {string[]} [sheet_notes]
@@ -25,11 +25,11 @@ export const TABLE_TYPES = ".csv,.tsv,.txt,.xlsx,.xls,text/csv";
  * @param {{encoding?: string, sheets?: string[]}} [options]
  * @param {number} [maxText] the limit for a file that is text already
  * @returns {Promise<TableFile>}
- * @throws {ApiError}
+ * @throws {ApiError} with `readings` in its details, if the file needs an encoding
  */
 export async function readTableFile(file, options, maxText = MAX_BYTES) {
-  const text = await textOf(file, true).catch(() => null);
-  if (text !== null && !text.includes("\0") && !text.trimStart().startsWith("<")) {
+  const text = await textOf(file).catch(() => null);
+  if (text !== null && !text.trimStart().startsWith("<")) {
     if (await textExceeds(file, maxText)) throw new ApiError("too_large", largerThan(maxText));
     return { text };
   }

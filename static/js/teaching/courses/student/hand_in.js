@@ -8,7 +8,7 @@ import { field, fieldId } from "../../shared/fields.js";
 import { muted } from "../../shared/templates.js";
 import { readText } from "../../../api/client.js";
 import { MIB } from "../../../input/file_size.js";
-import { textOf } from "../../../input/text_of_file.js";
+import { lossyTextOf, textOf } from "../../../input/text_of_file.js";
 import { at } from "../../../page/base.js";
 import { enumeration } from "../../../words/punctuation.js";
 import { t, tc } from "../../../words/translate.js";
@@ -20,7 +20,7 @@ const [MAX_FILES, MAX_KIB] = [200, 512];
 /** The limit of the whole request, from app/teaching/routes/requests.py. */
 const MAX_REPORT_BYTES = 4 * MIB;
 /** Matches hidden files, the output of builds, and what tests write. */
-const NOT_SOURCE = /(^|\/)(\.|__pycache__\/)|^(target|build|node_modules|venv)\/|\.(class|o|exe|jsonl|html|zip)$/;
+const NOT_SOURCE = /(^|\/)(\.|__pycache__\/)|^(target|build|node_modules|venv)\/|\.(class|o|exe|jsonl|html|pdf|zip)$/;
 /** Matches paths that the server refuses, such as `run.py:Zone.Identifier`, which copying into WSL leaves. */
 const STRAY = /[:\\\p{Cc}]|[^/]{61}|(\/[^/]*){8}/u;
 const LANGUAGES = {
@@ -51,7 +51,7 @@ async function readSource(folder) {
   const source = [];
   let bytes = 0;
   for (const { file, path } of files) {
-    const start = await textOf(file.slice(0, 1024));
+    const start = await lossyTextOf(file.slice(0, 1024));
     if (start.includes("\0") || /^\W*format\W+orbital-raft-test/.test(start)) continue;
     bytes += file.size;
     if (source.length === MAX_FILES || bytes > MAX_KIB * 1024) {
@@ -64,7 +64,11 @@ async function readSource(folder) {
       );
       throw new FieldError(folder.id, says);
     }
-    source.push([path, await textOf(file)]);
+    const text = await textOf(file).catch(() => {
+      const says = t("{name} isn't UTF-8. Save it as UTF-8 or remove it, and choose the folder again.", { name: path });
+      throw new FieldError(folder.id, says);
+    });
+    source.push([path, text]);
   }
   return Object.fromEntries(source);
 }

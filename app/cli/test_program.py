@@ -120,22 +120,23 @@ def _test_project(args: argparse.Namespace, project: StudentProject) -> int:
             more = ["--workers", str(args.workers), *["--verbose"] * args.verbose]
             more += ["--out", str(args.out)] if args.out else []
             options = [*selection_options(args), *repeat_options(args), *more]
-            watch(project, lambda: not _build_project(args, project), options)
+            watch(project, lambda: isinstance(_build_project(args, project), tuple), options)
             return FAILED
-        return _build_project(args, project) or _test(args, project.command, is_short=not _wants_report(args))
+        built = _build_project(args, project)
+        return built if isinstance(built, int) else _test(args, built, is_short=not _wants_report(args))
 
 
-def _build_project(args: argparse.Namespace, project: StudentProject) -> int:
-    """Build a project, print why that has failed, and return the exit code."""
+def _build_project(args: argparse.Namespace, project: StudentProject) -> tuple[str, ...] | int:
+    """Build a project and return its command. If that fails, print why and return the exit code."""
     from app.checking.own_raft.projects import BuildError
     from app.checking.own_raft.summary import format_build_error
 
-    if args.no_build:
-        return 0
     progress = ProgressLine(is_quiet=True)
-    progress.show("Building ..")
     try:
-        project.build()
+        if not args.no_build:
+            progress.show("Building ..")
+            project.build()
+        command = project.find_command()
     except BuildError as error:
         progress.print([str(error)] if args.verbose else format_build_error(str(error)))
         return FAILED
@@ -144,7 +145,7 @@ def _build_project(args: argparse.Namespace, project: StudentProject) -> int:
         print_error(f"orbital-raft: {not_started(error.filename or 'the compiler', error)}. See README.md.")
         return BAD_INPUT
     progress.clear()
-    return 0
+    return command
 
 
 def _test(args: argparse.Namespace, named: tuple[str, ...], *, is_short: bool = False) -> int:

@@ -11,7 +11,7 @@ from functools import partial
 
 import pytest
 
-from app.checking.own_raft.projects import StudentProject
+from app.checking.own_raft.projects import BuildError, StudentProject
 from app.checking.own_raft.reported_lines import locate_reported
 from app.checking.own_raft.wrong_step import WrongStep
 from app.cli import main
@@ -79,6 +79,47 @@ def test_a_project_is_built_and_a_compilers_error_is_shown(project, language, re
     said = run_short(capsys)
     assert said.startswith("FAILED: the program doesn't compile.")
     assert source.name in said
+
+
+def test_java_is_never_built_from_class_files_beside_the_sources(tmp_path):
+    skip_without_compiler("java")
+    main_class = "class Main { public static void main(String[] words) { System.out.print(new Raft()); } }"
+    (tmp_path / "Main.java").write_text(main_class, encoding="utf-8")
+    (source := tmp_path / "Raft.java").write_text(
+        'class Raft { public String toString() { return "new"; } }', encoding="utf-8"
+    )
+    os.utime(source, (0, 0))
+    subprocess.run(["javac", "Raft.java"], cwd=tmp_path, check=True)
+    (java := StudentProject.at(tmp_path)).build()
+    assert subprocess.check_output(java.find_command(), cwd=tmp_path) == b"new"
+    source.unlink()
+    with pytest.raises(BuildError, match="Raft"):
+        java.build()
+
+
+@pytest.mark.parametrize(
+    ("more", "files", "binary"),
+    [
+        ('[[test]]\nname = "raft"', ["src/main.rs", "tests/raft.rs"], "mine"),
+        ("[lib]\n[[bin]]\nname = 'server'", ["src/lib.rs", "src/bin/server.rs"], "server"),
+        ("", ["src/main.rs", "src/bin/dump.rs"], "mine"),
+        ('default-run = "server"', ["src/main.rs", "src/bin/server.rs"], "server"),
+        ("", ["src/bin/dump.rs", "src/bin/server.rs"], None),
+    ],
+)
+def test_cargo_names_the_binary(tmp_path, more, files, binary):
+    skip_without_compiler("rust")
+    manifest = f'[package]\nname = "mine"\nversion = "0.1.0"\nedition = "2021"\n{more}\n'
+    (tmp_path / "Cargo.toml").write_text(manifest, encoding="utf-8")
+    for name in files:
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).touch()
+    rust = StudentProject(tmp_path, "rust")
+    if binary is None:
+        with pytest.raises(BuildError, match="Set default-run"):
+            rust.find_command()
+    else:
+        assert rust.find_command() == (f"target/release/{binary}",)
 
 
 def test_the_projects_of_every_release_are_recognized(tmp_path):

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+import json
 import os
-import re
 import subprocess
 import sys
 from dataclasses import dataclass
@@ -34,19 +34,20 @@ LANGUAGES: Final = {
     "go": Language(("go.mod", "protocol.go"), ("go", "build", "-o", _BINARY), ("./my-raft",)),
     "java": Language(
         ("Main.java",),
-        ("javac", "-d", "build", "-sourcepath", ".", "Main.java"),
+        # With a class path that doesn't exist, javac can't take an earlier class file in place of a source.
+        ("javac", "-d", "build", "-cp", "no-classes", "-sourcepath", ".", "Main.java"),
         ("java", "-XX:TieredStopAtLevel=1", "-cp", "build", "Main"),
     ),
     "rust": Language(
         ("Cargo.toml", "src/protocol*"),
         ("cargo", "build", "--release", "--quiet", "--target-dir", "target"),
-        ("target/release/my-raft",),
+        (),  # Cargo is asked for the program's name.
     ),
 }
 
 
 class BuildError(Exception):
-    """A project does not compile. The message is the compiler's output."""
+    """A project does not compile. The message is the build tool's output, or says what is missing."""
 
 
 @dataclass(slots=True, frozen=True)
@@ -70,28 +71,38 @@ class StudentProject:
         folder = folder.absolute()
         return next(filter(None, map(cls.at, [folder, *folder.parents][: MAX_DEPTH + 1])), None)
 
-    @property
-    def command(self) -> tuple[str, ...]:
-        """The command that starts the built program from the project's folder."""
-        if self.language == "rust":
-            manifest = (self.folder / "Cargo.toml").read_text(encoding="utf-8", errors="replace")
-            if names := re.findall(r'^name\s*=\s*"(.+?)"', manifest.partition("[lib]")[0], re.MULTILINE):
-                return (f"target/release/{names[-1]}",)
-        return LANGUAGES[self.language].run
+    def find_command(self) -> tuple[str, ...]:
+        """Return the command that starts the built program from the project's folder. Raises as `build` does."""
+        return LANGUAGES[self.language].run or (f"target/release/{self._ask_cargo_for_binary()}",)
 
     def build(self) -> None:
         """Build the program. Raises BuildError, or OSError if there is no compiler."""
         if command := LANGUAGES[self.language].build:
-            done = subprocess.run(
-                [find_program(command[0]) or command[0], *command[1:]],
-                cwd=self.folder,
-                stdin=subprocess.DEVNULL,
-                stdout=subprocess.PIPE,
-                stderr=subprocess.STDOUT,
-                check=False,
-            )
-            if done.returncode:
-                raise BuildError(done.stdout.decode(errors="replace"))
+            self._run(command, stderr=subprocess.STDOUT)
+
+    def _ask_cargo_for_binary(self) -> str:
+        """Return the binary that `cargo run` would start, or else the one that is named after the package."""
+        metadata = json.loads(self._run(("cargo", "metadata", "--no-deps", "--format-version", "1"), subprocess.PIPE))
+        for package in metadata["packages"]:
+            if self.folder.samefile(Path(package["manifest_path"]).parent):
+                names: list[str] = [target["name"] for target in package["targets"] if "bin" in target["kind"]]
+                name: str = names[0] if len(names) == 1 else package.get("default_run") or package["name"]
+                if name in names:
+                    return name
+        raise BuildError("error: Cargo.toml doesn't say which binary is your Raft. Set default-run in [package].")
+
+    def _run(self, command: tuple[str, ...], stderr: int) -> bytes:
+        done = subprocess.run(
+            [find_program(command[0]) or command[0], *command[1:]],
+            cwd=self.folder,
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.PIPE,
+            stderr=stderr,
+            check=False,
+        )
+        if done.returncode:
+            raise BuildError((done.stderr or done.stdout).decode(errors="replace"))
+        return done.stdout
 
     def list_sources(self) -> list[Path]:
         """Return the files that the program is made from."""

@@ -52,7 +52,7 @@ LANGUAGES: Final = {
         binaries="/usr/lib/go-$version/bin/go",
     ),
     "java": Toolchain(
-        "javac -d build *.java",
+        "javac -d build -Xprefer:source *.java",
         "java -Xmx256m -XX:+UseSerialGC -Xshare:auto -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp build Main",
         "",
         "Main.java",

@@ -2,11 +2,8 @@
 
 from __future__ import annotations
 
-import contextlib
 import socket
-import struct
-import sys
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from ipaddress import IPv4Address
 from typing import Final
 
@@ -26,17 +23,19 @@ VIRTUAL: Final = (
     "zt",
 )
 """The names of interfaces that belong to containers, virtual machines and VPNs."""
-GET_ADDRESS: Final = 0xC0206921 if sys.platform == "darwin" else 0x8915
-"""SIOCGIFADDR, the ioctl that returns the address of an interface."""
-REQUEST: Final = "256s"
-ADDRESS: Final = slice(20, 24)
-"""The position of the address in the ioctl's result."""
 
 
 def addresses() -> list[str]:
     """Return this machine's IPv4 addresses, those of home and office networks first."""
-    found = _of_host() if sys.platform == "win32" else _of_interfaces()
-    return best_first(found)
+    import psutil
+
+    connected = {name for name, status in psutil.net_if_stats().items() if status.isup}
+    return best_first(
+        each.address
+        for name, own in psutil.net_if_addrs().items()
+        for each in own
+        if each.family == socket.AF_INET and name in connected and not name.startswith(VIRTUAL)
+    )
 
 
 def best_first(found: Iterable[str]) -> list[str]:
@@ -44,23 +43,3 @@ def best_first(found: Iterable[str]) -> list[str]:
     known = [IPv4Address(address) for address in dict.fromkeys(found)]
     usable = [each for each in known if not (each.is_loopback or each.is_link_local or each.is_unspecified)]
     return [str(each) for each in sorted(usable, key=lambda each: not each.is_private)]
-
-
-def _of_interfaces() -> Iterator[str]:
-    import fcntl
-
-    with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as asking:
-        for _, name in socket.if_nameindex():
-            if name.startswith(VIRTUAL):
-                continue
-            # A disconnected interface has no address.
-            with contextlib.suppress(OSError):
-                answer = fcntl.ioctl(asking.fileno(), GET_ADDRESS, struct.pack(REQUEST, name.encode()[:15]))
-                yield socket.inet_ntoa(answer[ADDRESS])
-
-
-def _of_host() -> list[str]:
-    """Return the addresses of the host name, which works on Windows."""
-    with contextlib.suppress(OSError):
-        return socket.gethostbyname_ex(socket.gethostname())[2]
-    return []

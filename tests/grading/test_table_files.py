@@ -54,8 +54,16 @@ def test_text_that_is_not_unicode_is_refused_with_the_right_spelling_among_its_r
     text = "Name,Email\n" + "".join(f"{name},st{at}@example.edu\n" for at, name in enumerate(names))
     with pytest.raises(UnknownEncodingError, match="isn't UTF-8") as refused:
         read_table_file(text.encode(encoding))
-    right = next(name for name, spelled in refused.value.readings.items() if spelled == ", ".join(names[-3:]))
+    right = next(name for name, spelled in refused.value.readings.items() if {*spelled.split(", ")} <= {*names})
     assert read_table_file(text.encode(encoding), right).text == text
+
+
+def test_readings_include_the_name_that_tells_two_encodings_apart():
+    with pytest.raises(UnknownEncodingError) as refused:
+        read_table_file("Name\nAyşe\nJörg\nKäthe\nGünther\n".encode("cp1254"))
+    readings = refused.value.readings
+    assert len(set(readings.values())) == len(readings)
+    assert readings["cp1254"] == "Jörg, Käthe, Günther, Ayşe"
 
 
 def test_an_encoding_applies_only_to_text_that_is_not_unicode_and_has_to_fit():

@@ -10,6 +10,7 @@ import unicodedata
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
+from itertools import combinations, islice
 from typing import Final
 
 from app.common.archives import ArchiveTooLargeError, Excess
@@ -132,15 +133,18 @@ def _decode_as(content: bytes, encoding: str) -> str:
 
 
 def _list_readings(content: bytes) -> dict[str, str]:
-    """Return the last few cells that are not ASCII, in each possible encoding that gives a different text."""
-    encodings: dict[str, str] = {}
-    for encoding in ENCODINGS:
-        if text := _decode_as(content, encoding):
-            encodings.setdefault(text, encoding)
-    return {
-        encoding: ", ".join([cell for cell in re.findall(_CELL, text) if not cell.isascii()][-3:])[:80]
-        for text, encoding in encodings.items()
-    }
+    """Return a few cells in each possible encoding that gives a different text, with those that tell them apart."""
+    texts = {encoding: text for encoding in ENCODINGS if (text := _decode_as(content, encoding))}
+    spellings: dict[tuple[str, ...], str] = {}
+    for encoding, text in texts.items():
+        spellings.setdefault(tuple(cell for cell in re.findall(_CELL, text) if not cell.isascii()), encoding)
+    # No encoding uses a delimiter's byte within a character, so all have the same cells.
+    cells = list(zip(*spellings, strict=False))
+    shown = cells[-3:]
+    for one, other in combinations(range(len(spellings)), 2):
+        if all(cell[one] == cell[other] for cell in shown):
+            shown += islice((cell for cell in cells if cell[one] != cell[other]), 1)
+    return {name: ", ".join(cell[at][:40] for cell in shown) for at, name in enumerate(spellings.values())}
 
 
 # Sheets

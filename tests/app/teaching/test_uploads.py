@@ -44,6 +44,15 @@ def canvas_download(key):
 
 
 @pytest.mark.slow
+def test_a_student_whose_name_in_an_archive_is_not_utf_8_gets_a_warning(served):
+    teacher, content = instructor(served), io.BytesIO()
+    with zipfile.ZipFile(content, "w") as archive:
+        archive.writestr("Jo_o.trace.jsonl", current_session(""))
+    path = upload(teacher, {"class.zip": content.getvalue().replace(b"Jo_o.", "João.".encode("cp850"))})
+    assert "aren't UTF-8" in teacher.ask("GET", f"{path}/grades?layout=files")["notes"][0]
+
+
+@pytest.mark.slow
 @pytest.mark.on_two_servers
 def test_an_upload_gets_the_grades_and_files_of_the_command(served, tmp_path, capsys):
     teacher, key = instructor(served), served.context.signer.key

@@ -34,7 +34,7 @@ COMMANDS: Final = {
     "bench-load": "measure the server with hundreds of viewers, and print a table",
     "compare-etcd": "cause incidents in a real etcd on loopback and in the simulator, and print a table",
     "frame-types": "generate the browser's types and shared constants from the Python code",
-    "manual": "generate the tables of variants and settings in the docs",
+    "manual": "generate the tables of variants, settings and routes in the docs",
     "translations": "update the PO catalogues, and list missing and outdated translations",
     "screenshot": "take the screenshots in the docs again",
     "lock": "write the lock files after a change of pyproject.toml",

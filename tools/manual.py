@@ -9,6 +9,7 @@ from __future__ import annotations
 import argparse
 import sys
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import partial
 from typing import Final
 
 from app.common.settings import Settings
@@ -17,6 +18,7 @@ from raft_core.phrase import listed
 from raft_core.settings import DEFAULTS, SETTINGS, format_setting
 from raft_core.variant import VARIANTS
 from tools.environment import ROOT
+from tools.manual_routes import AREAS, list_routes
 
 END: Final = "<!-- end -->"
 VARIANT_TOPICS: Final = {
@@ -67,7 +69,13 @@ def format_cluster_settings() -> str:
     return f"{table}\n\n`set key=value ...` changes these settings in a running cluster, except {fixed}."
 
 
+def format_routes(area: str) -> str:
+    """Return the table of an area's HTTP routes."""
+    return format_table(("request", "summary"), list_routes()[area])
+
+
 REGIONS: Final[Mapping[str, Mapping[str, Callable[[], str]]]] = {
+    "docs/reference/http-routes.md": {area: partial(format_routes, area) for area in AREAS},
     "docs/reference/metrics.md": {"collecting": lambda: f"```bash\n{COLLECT}\n```"},
     "docs/reference/script.md": {"settings": format_cluster_settings},
     "docs/reference/settings.md": {"settings": format_settings},

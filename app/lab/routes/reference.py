@@ -102,6 +102,7 @@ def _content() -> dict[str, Any]:
 def _routes() -> Markup:
     """Render the manual's list of routes as a section of this page, so with each heading one level lower."""
     text = (data_folder("docs/reference") / "http-routes.md").read_text(encoding="utf-8")
+    text = re.sub(r"<!--.*?-->", "", text)  # The markers of `make manual` would be shown as text.
     markdown = MarkdownIt("commonmark", {"html": False}).enable("table")
     return Markup(markdown.render(f"\n{text}".replace("\n#", "\n##")))  # noqa: S704 - trusted
 

@@ -85,7 +85,7 @@ def assignments_router(context: Context) -> APIRouter:
 
     @router.post("/assignments/{assignment}/open")
     async def open_assignment(request: Request, identity: str, assignment: str) -> JSONResponse:
-        """Return the page on which staff follow an assignment. For a lecture, start its session if necessary."""
+        """Return the path of the page on which staff follow an assignment, and start a lecture if necessary."""
         await auth.body(request, CourseRequest)
         course, staff = auth.staff(request, identity)
         path = await open_for_staff(context, request, course, course.find_assignment(assignment), staff)

@@ -132,7 +132,7 @@ def _add_authoring_routes(router: APIRouter, context: Context, runner: _JobRunne
 
     @router.get("/{material}/review")
     async def review(request: Request, identity: str, material: str) -> JSONResponse:
-        """Return all problems, and what the form can offer."""
+        """Return the lesson's mistakes, and the goals and questions that would fit each step."""
         course, found = find(request, identity, material)
         result, reason = await runner.attempt(course, partial(jobs.review, found.content))
         failed = wire.Review(problems=[{"field": "", "says": reason}], conditions=[], steps=[], script="")

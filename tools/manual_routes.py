@@ -45,7 +45,7 @@ PLACEHOLDERS: Final = {"identity": "ID", "number": "N", "other": "MEMBER"}
 def list_routes() -> dict[str, list[tuple[str, str]]]:
     """Return the request and the summary of each route, by area."""
     # The routers use the server's services only while they handle a request.
-    context = Mock(settings=Settings.model_construct(security_contact="mailto:security@example.org"))
+    context = Mock(settings=Settings.model_construct(security_contact=("mailto:security@example.org",)))
     areas: dict[str, list[tuple[str, str]]] = {area: [] for area in AREAS}
     for route in iter_route_contexts([route for router in routers(context) for route in router.routes]):
         if not isinstance(route.original_route, APIRoute):

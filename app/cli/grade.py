@@ -101,8 +101,8 @@ def _grade(chosen: argparse.Namespace) -> int:
 
     def grade(found: Submissions) -> ClassGrades:
         grades = found.grades(choices, key, roster, gradebook, with_names=chosen.names)
-        if notes := grades.name_notes:
-            raise FileError(f"{notes[0]} Or add --zip-encoding, such as gbk (China) or cp850 (Western Europe).")
+        if error := grades.name_error:
+            raise FileError(f"{error} Or add --zip-encoding, such as gbk (China) or cp850 (Western Europe).")
         if needed := [each for each in grades.open_choices if each.prevents(chosen.form)]:
             raise ChoiceNeededError(needed, found.handed_in)
         return grades

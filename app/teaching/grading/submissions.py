@@ -52,15 +52,15 @@ class ClassGrades:
     open_choices: Sequence[OpenChoice]
 
     @property
-    def name_notes(self) -> list[str]:
-        """A warning about the students who are known only by a name in an archive that could not be decoded."""
+    def name_error(self) -> str:
+        """The refusal if students are known only by a name in an archive that could not be decoded."""
         files = [
             source
             for bundle in self.owned.sorting.bundles
             for source in bundle.sources
             if UNDECODED in source.label and any(UNDECODED in each.person.name for each in bundle.submitters)
         ]
-        return [Grades.names_not_utf8(list_files(files))] if files else []
+        return Grades.names_not_utf8(list_files(files)) if files else ""
 
     @property
     def same_file_notes(self) -> list[str]:

@@ -10,6 +10,7 @@ from app.cli import main
 from app.teaching.grading.uploads import files
 from tests.app.classmates import instructor, person
 from tests.grading.sessions import FIRST, LESSON, changed, current_session, signed, wrong
+from tests.grading.test_archive_names import archive
 from tests.grading.uploads import PART, export, upload
 
 SECOND = "split-votes"
@@ -44,12 +45,25 @@ def canvas_download(key):
 
 
 @pytest.mark.slow
-def test_a_student_whose_name_in_an_archive_is_not_utf_8_gets_a_warning(served):
+def test_a_student_whose_name_in_an_archive_is_not_utf_8_gets_no_grade(served):
     teacher, content = instructor(served), io.BytesIO()
     with zipfile.ZipFile(content, "w") as archive:
         archive.writestr("Jo_o.trace.jsonl", current_session(""))
     path = upload(teacher, {"class.zip": content.getvalue().replace(b"Jo_o.", "João.".encode("cp850"))})
-    assert "aren't UTF-8" in teacher.ask("GET", f"{path}/grades?layout=files")["notes"][0]
+    for method, route, body in [
+        ("GET", "grades", None),
+        ("GET", "report/0", None),
+        ("POST", "export", {"form": "csv"}),
+    ]:
+        says = teacher.ask(method, f"{path}/{route}?layout=files&unsigned=100&scenario=all", body, 422)["says"]
+        assert ("aren't UTF-8" in says, "Unpack the archive" in says) == (True, True)
+
+
+@pytest.mark.slow
+def test_a_name_that_is_not_utf_8_and_identifies_nobody_is_graded(served):
+    teacher, own = instructor(served), archive("gbk", {"作业.trace.jsonl": current_session("")})
+    path = upload(teacher, {"class.zip": archive("utf-8", {"Zoë.zip": own})})
+    assert [each["name"] for each in teacher.ask("GET", f"{path}/grades?layout=folders")["students"]] == ["Zoë"]
 
 
 @pytest.mark.slow

@@ -104,7 +104,11 @@ def grades(
 ) -> bytes:
     """Return the page's table as JSON. `titles` has the translated titles of each scenario's lesson and of itself."""
     submissions = replayed.unpack()
-    document = overview_of(submissions, _grade(submissions, choices, replayed.key), choices)
+    found = _grade(submissions, choices, replayed.key)
+    # The page first asks for an open layout, which decides what names are needed.
+    if not found.owned.sorting.doubts:
+        _check_names(found)
+    document = overview_of(submissions, found, choices)
     for column in document["scenarios"]:
         if titles and column["id"] in titles:
             column["lesson"], column["title"] = titles[column["id"]]
@@ -115,6 +119,7 @@ def grades(
 def report(replayed: Replayed, choices: Choices, number: int) -> str:
     """Return the report of a sheet, with links to its replays."""
     found = _grade(replayed.unpack(), choices, replayed.key)
+    _check_names(found)
     if not 0 <= number < len(found.book.sheets):
         raise _no_page()
     sheet = found.book.sheets[number]
@@ -137,6 +142,7 @@ def exported_file(replayed: Replayed, choices: Choices, wanted: ExportRequest, l
     found = _grade(replayed.unpack(), choices, replayed.key, roster, people, with_names=wanted.names)
     if needed := next((each for each in found.open_choices if each.prevents(wanted.form)), None):
         raise RequestError("choice_needed", UploadTexts.choose_first(needed.says), where=needed.choice, status=409)
+    _check_names(found)
     return file_of(found, wanted, language)
 
 
@@ -153,6 +159,12 @@ def _grade(
         return submissions.grades(choices, key, roster or {}, gradebook, with_names=with_names)
     except RubricError as error:
         raise RequestError("unknown_scenario", as_sentence(str(error)), where="scenario", status=404) from None
+
+
+def _check_names(found: ClassGrades) -> None:
+    """Raise RequestError if a student is known only by a name that could not be decoded."""
+    if error := found.name_error:
+        raise RequestError("bad_file", error, where="files", status=422)
 
 
 def _no_page() -> RequestError:

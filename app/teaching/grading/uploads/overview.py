@@ -60,7 +60,7 @@ def overview_of(submissions: Submissions, grades: ClassGrades, choices: Choices)
         "ambiguities": [] if sorting.doubts else [_ambiguous_files(each, grades) for each in sorting.ambiguities],
         "notes": []
         if sorting.doubts
-        else [*grades.name_notes, *grades.same_file_notes, *grades.problem_notes, *comparison_notes(book, naming)],
+        else [*grades.same_file_notes, *grades.problem_notes, *comparison_notes(book, naming)],
         "has_unsigned": (
             submissions.lecture.signature != "valid"
             if submissions.lecture is not None

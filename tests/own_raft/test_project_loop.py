@@ -104,6 +104,7 @@ def test_java_is_never_built_from_class_files_beside_the_sources(tmp_path):
         ("[lib]\n[[bin]]\nname = 'server'", ["src/lib.rs", "src/bin/server.rs"], "server"),
         ("", ["src/main.rs", "src/bin/dump.rs"], "mine"),
         ('default-run = "server"', ["src/main.rs", "src/bin/server.rs"], "server"),
+        ("", ["src/bin/dump.rs", "src/bin/my-raft.rs"], "my-raft"),
         ("", ["src/bin/dump.rs", "src/bin/server.rs"], None),
     ],
 )

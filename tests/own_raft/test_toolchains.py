@@ -10,11 +10,12 @@ import pytest
 from app.checking.own_raft.isolation import PATH
 from app.checking.own_raft.typed_starters import TYPED_STARTERS
 from app.cli import main
+from app.teaching.autograders import program_autograder
 from app.teaching.autograders.build_files import adapt_build_files, missing_crates
 from app.teaching.autograders.toolchains import LANGUAGES
 from raft_core import ENGINE_VERSION
 from tests.own_raft.test_grading import graded, unpacked
-from tests.own_raft.test_starters import new
+from tests.own_raft.test_starters import new, skip_without_compiler
 
 needs_root = pytest.mark.skipif(sys.platform != "linux" or os.geteuid() != 0, reason="ONLY ROOT CAN USE THE SANDBOX")
 LOCK = 'version = 4\n\n[[package]]\nname = "my-raft"\nversion = "0.1.0"\n'
@@ -31,7 +32,7 @@ FROM_NEWER_TOOLS = {
     | VENDORED
     | {
         "Cargo.toml": '[package]\nname = "my-raft"\nversion = "0.1.0"\nedition = "2021"\nrust-version = "1.999"\n'
-        '[dependencies]\ntiny = "1"\n'
+        '[[bin]]\nname = "renamed"\npath = "src/main.rs"\n[dependencies]\ntiny = "1"\n'
     },
 }
 
@@ -61,6 +62,26 @@ def test_a_starter_with_the_files_of_newer_tools_is_built_with_the_systems_compi
     assert language == "python" or TYPED_STARTERS[language].start_timer in result["tests"][-1]["output"]
     assert "\nTested with " in result["output"]
     assert f"The tests are those of Orbital Raft {ENGINE_VERSION}." in result["output"]
+
+
+@pytest.mark.slow
+@needs_root
+def test_the_grader_asks_cargo_for_the_binary(tmp_path, monkeypatch):
+    def with_any_cargo(mode, folder, command, *_):
+        """Replace the sandbox, which can't see a Cargo in a home folder."""
+        return ("true",) if mode == "sweep" else ("env", "-C", str(folder), *command)
+
+    skip_without_compiler("rust")
+    monkeypatch.setattr(program_autograder, "sandboxed", with_any_cargo)
+    rust = LANGUAGES["rust"]
+    write(tmp_path, {"Cargo.toml": '[workspace]\nmembers = ["mine"]\n'})
+    write(tmp_path / "mine", {"Cargo.toml": '[package]\nname = "mine"\nversion = "0.1.0"\n'})
+    write(tmp_path / "mine", {"src/bin/server.rs": 'fn main() { print!("started"); }'})
+    with program_autograder.built(tmp_path, rust.build, rust.run) as (folder, run):
+        assert subprocess.check_output([folder / run]) == b"started"
+    write(tmp_path / "mine", {"src/bin/dump.rs": "fn main() {}"})
+    with pytest.raises(program_autograder.UnrunnableError, match="Set default-run"):
+        program_autograder.built(tmp_path, "true", rust.run).__enter__()
 
 
 @pytest.mark.slow

@@ -17,6 +17,7 @@ BUILD_FILES: Final = ("Makefile", "Cargo.toml", "go.mod")
 OTHER_FOLDERS: Final = ("build", "target", "vendor", "venv", "__pycache__")
 MAX_DEPTH: Final = 2
 """The depth of a starter's deepest folder. Looking further up could find, and run, somebody else's project."""
+CARGO_METADATA: Final = ("cargo", "metadata", "--no-deps", "--format-version", "1")
 _BINARY: Final = "my-raft.exe" if sys.platform == "win32" else "my-raft"
 
 
@@ -50,6 +51,25 @@ class BuildError(Exception):
     """A project does not compile. The message is the build tool's output, or says what is missing."""
 
 
+def find_cargo_binary(folder: Path, metadata: bytes) -> str:
+    """Return the name of a Rust project's program, given the output of `CARGO_METADATA`. Raises BuildError.
+
+    It is the binary that `cargo run` would start, or else the one that is named after the package or the starter.
+    """
+    packages = json.loads(metadata)["packages"]
+    own = [each for each in packages if folder.samefile(Path(each["manifest_path"]).parent)]
+    # A workspace need not have a package of its own.
+    targets = [target for each in own or packages for target in each["targets"]]
+    names: list[str] = [target["name"] for target in targets if "bin" in target["kind"]]
+    if len(names) == 1:
+        return names[0]
+    preferred: list[str] = [each.get("default_run") or each["name"] for each in own]
+    for name in (*preferred, "my-raft"):
+        if name in names:
+            return name
+    raise BuildError("error: Cargo.toml doesn't say which binary is your Raft. Set default-run in [package].")
+
+
 @dataclass(slots=True, frozen=True)
 class StudentProject:
     """A folder that has grown from a starter."""
@@ -73,23 +93,14 @@ class StudentProject:
 
     def find_command(self) -> tuple[str, ...]:
         """Return the command that starts the built program from the project's folder. Raises as `build` does."""
-        return LANGUAGES[self.language].run or (f"target/release/{self._ask_cargo_for_binary()}",)
+        if command := LANGUAGES[self.language].run:
+            return command
+        return (f"target/release/{find_cargo_binary(self.folder, self._run(CARGO_METADATA, subprocess.PIPE))}",)
 
     def build(self) -> None:
         """Build the program. Raises BuildError, or OSError if there is no compiler."""
         if command := LANGUAGES[self.language].build:
             self._run(command, stderr=subprocess.STDOUT)
-
-    def _ask_cargo_for_binary(self) -> str:
-        """Return the binary that `cargo run` would start, or else the one that is named after the package."""
-        metadata = json.loads(self._run(("cargo", "metadata", "--no-deps", "--format-version", "1"), subprocess.PIPE))
-        for package in metadata["packages"]:
-            if self.folder.samefile(Path(package["manifest_path"]).parent):
-                names: list[str] = [target["name"] for target in package["targets"] if "bin" in target["kind"]]
-                name: str = names[0] if len(names) == 1 else package.get("default_run") or package["name"]
-                if name in names:
-                    return name
-        raise BuildError("error: Cargo.toml doesn't say which binary is your Raft. Set default-run in [package].")
 
     def _run(self, command: tuple[str, ...], stderr: int) -> bytes:
         done = subprocess.run(

@@ -21,6 +21,7 @@ from typing import Any, Final
 
 from app.checking.own_raft import isolation
 from app.checking.own_raft.process import Timeouts
+from app.checking.own_raft.projects import CARGO_METADATA, BuildError, find_cargo_binary
 from app.checking.own_raft.report import document
 from app.checking.own_raft.results import FailedCheck
 from app.checking.own_raft.running import RunPlan, StageRunner
@@ -34,7 +35,7 @@ from app.learning.judging.assignment import GradedLesson
 from app.teaching.autograders.build_files import adapt_build_files, describe_missing_crates
 from app.teaching.autograders.container import worker_count
 from app.teaching.autograders.metadata import Submission, read_submission, write_results
-from app.teaching.autograders.toolchains import MEMORY_MIB, find_toolchain
+from app.teaching.autograders.toolchains import CARGO_BINARY, MEMORY_MIB, find_toolchain
 from app.teaching.grading.formats.document import VISIBLE, gradescope_document, gradescope_results
 from app.teaching.grading.formats.telling import number
 from app.teaching.grading.sheet import Sheet
@@ -93,7 +94,10 @@ def check_starter(starter: Path) -> None:
     toolchain = find_toolchain(_names(starter))
     if toolchain is None:
         raise UnrunnableError(f"{starter} is not a starter project.")
-    with built(starter, toolchain.build) as folder, _program(folder, toolchain.run, MEMORY_MIB).start() as processes:
+    with (
+        built(starter, toolchain.build, toolchain.run) as (folder, run),
+        _program(folder, run, MEMORY_MIB).start() as processes,
+    ):
         result = interview(processes, STAGES[0], scenes(STAGES[0].name)[0], 1)
     if isinstance(first := result.checks[0], FailedCheck):
         raise UnrunnableError(first.says)
@@ -115,8 +119,8 @@ def grade_program(
 ) -> dict[str, Any]:
     """Build and test the program in a folder, and return the results in Gradescope's format. Raises UnrunnableError."""
     try:
-        with built(submission, course.build) as folder:
-            report = run_stages(_program(folder, course.run, course.memory_mib), course, assignment)
+        with built(submission, course.build, course.run) as (folder, run):
+            report = run_stages(_program(folder, run, course.memory_mib), course, assignment)
     except OSError as error:
         raise UnrunnableError(f"The program cannot be started: {error.strerror or error}.") from None
     results = grade_report(assignment, "", json.dumps(report).encode(), created_s)
@@ -146,8 +150,8 @@ def run_stages(program: SandboxedProgram, course: ProjectSetup, assignment: Grad
 
 
 @contextmanager
-def built(submission: Path, build: str) -> Iterator[Path]:
-    """Build a submission and yield a read-only folder with the result.
+def built(submission: Path, build: str, run: str) -> Iterator[tuple[Path, str]]:
+    """Build a submission, and yield a read-only folder with the result and the `run` command for it.
 
     Raises UnrunnableError if the build fails.
     """
@@ -160,14 +164,18 @@ def built(submission: Path, build: str) -> Iterator[Path]:
         _chown_tree(folder, builder, 0o755)
         try:
             _run(sandboxed("build", folder, ("/bin/sh", "-c", build), builder, BUILD_MEMORY_MIB))
-        except UnrunnableError as error:
+            if CARGO_BINARY in run:
+                # Cargo obeys the project's configuration, so it runs in the sandbox too.
+                metadata = _run(sandboxed("build", folder, CARGO_METADATA, builder, BUILD_MEMORY_MIB), subprocess.PIPE)
+                run = run.replace(CARGO_BINARY, shlex.quote(find_cargo_binary(folder, metadata)))
+        except (UnrunnableError, BuildError) as error:
             notes = (str(error), compiler and f"The grader has {compiler}.", missing)
             raise UnrunnableError("\n".join(filter(None, notes))) from None
         finally:
             # Processes that a build left running could keep writing.
             subprocess.run(sandboxed("sweep", folder, (), builder), check=False)  # noqa: S603 - our own script
         _chown_tree(folder, 0, 0o555)
-        yield folder
+        yield folder, run
 
 
 def _compiler(folder: Path) -> str:
@@ -185,21 +193,22 @@ def _names(folder: Path) -> list[str]:
     return [path.name for path in folder.iterdir()]
 
 
-def _run(command: tuple[str, ...]) -> None:
+def _run(command: tuple[str, ...], stderr: int = subprocess.STDOUT) -> bytes:
     try:
         result = subprocess.run(  # noqa: S603 - locked in, as another user
             command,
             check=False,
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
+            stderr=stderr,
             timeout=BUILD_TIMEOUT_S,
         )
     except subprocess.TimeoutExpired:
         raise UnrunnableError(f"The build took more than {BUILD_TIMEOUT_S // 60} minutes.") from None
     if result.returncode:
-        words = result.stdout.decode(errors="replace")[-MAX_BUILD_OUTPUT:].strip()
+        words = (result.stderr or result.stdout).decode(errors="replace")[-MAX_BUILD_OUTPUT:].strip()
         raise UnrunnableError(f"The build failed with exit code {result.returncode}:\n{words}")
+    return result.stdout
 
 
 def submission_root(submission: Path) -> Path:

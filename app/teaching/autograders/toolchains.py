@@ -8,6 +8,8 @@ from typing import Final, NamedTuple
 MEMORY_MIB: Final = 512
 """The default memory limit of each process of a graded program."""
 NO_BUILD: Final = "true"
+CARGO_BINARY: Final = "{cargo-binary}"
+"""In a run command, the name of the binary that Cargo reports for the project."""
 
 
 class Toolchain(NamedTuple):
@@ -65,7 +67,7 @@ LANGUAGES: Final = {
     # Ubuntu has packages such as cargo-1.85, and Debian has a current one as cargo-web.
     "rust": Toolchain(
         "cargo build --release --offline --ignore-rust-version",
-        "target/release/my-raft",
+        f"target/release/{CARGO_BINARY}",
         "",
         "Cargo.toml",
         ("cargo",),
@@ -87,6 +89,8 @@ def find_toolchain(paths: Collection[str]) -> Toolchain | None:
 def report_commands(last_stage: str) -> dict[str, str]:
     """Return the command that builds a starter project and writes its report, by language."""
     test = f"orbital-raft test --keep-going --stage {last_stage} --json report.json"
-    return {
+    commands = {
         name: f"{each.build} && {test} {each.run}".removeprefix(f"{NO_BUILD} && ") for name, each in LANGUAGES.items()
     }
+    # Without a program, the command builds the project and asks Cargo for its binary.
+    return commands | {"rust": test}

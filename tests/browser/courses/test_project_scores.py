@@ -1,5 +1,6 @@
 """A student hands in a project's folder, and staff check the score."""
 
+import re
 import shutil
 import time
 
@@ -36,7 +37,7 @@ def test_folder_is_handed_in_and_its_score_is_checked(page, watch, new_context, 
     student.press("Hand in: Project")
     dialog = student.page.get_by_role("dialog")
     dialog.get_by_label("Programming language").select_option("rust")
-    expect(dialog.locator("code")).to_contain_text("report.json target/release/my-raft")
+    expect(dialog.locator("code")).to_have_text(re.compile(r"^orbital-raft test .* report\.json$"))
     dialog.get_by_label("Report file").set_input_files(folder / "Cargo.lock")
     dialog.get_by_role("button", name="Hand in").click()
     expect(dialog.get_by_role("alert")).to_contain_text("This isn't a test report")

@@ -8,6 +8,7 @@ import { committedIn } from "../raft/committed.js";
 import { harmsIn, harmTo, missedWrite } from "../raft/harm.js";
 import { isLedByHand } from "../raft/move_sentences.js";
 import { isHarmed, outcomesOf } from "../raft/outcomes.js";
+import { isUnsafe } from "../raft/properties.js";
 import { statusOf } from "../raft/status.js";
 import { keepsHarm, verdictOf } from "../state/verdict.js";
 import { isInventing } from "../state/view_model.js";
@@ -162,7 +163,7 @@ function culpritsOf(vm) {
   const culprits = vm.culprits?.length ? vm.culprits : vm.blamed ?? [];
   // Why needs only one of two appointed leaders to explain a harm, but both have skipped the election.
   const rivalry = isStepFigure(vm) && isLedByHand(vm.state) &&
-    vm.violations.findLast(({ property }) => property === "election_safety");
+    vm.violations.findLast((each) => each.property === "election_safety" && isUnsafe(each));
   return rivalry && rivalry.servers.includes(culprits[0]) ? rivalry.servers : culprits;
 }
 

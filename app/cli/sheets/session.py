@@ -35,6 +35,8 @@ def make_sheets(
     with sync_playwright() as playwright, _launch(playwright.chromium) as browser, _serve(lessons) as url:
         context = browser.new_context(viewport=viewport, locale=language, reduced_motion="reduce", color_scheme="light")
         context.set_default_timeout(TIMEOUT_MS)
+        # The lab would have its points computed after each scenario, which may outlast the server.
+        context.route("**/api/saved-work", lambda route: route.abort())
         page = context.new_page()
         for sheet in sheets:
             folder = out / sheet.name

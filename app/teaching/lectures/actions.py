@@ -204,6 +204,8 @@ async def end(session: LectureSession) -> None:
     presenter = session.state.presenter
     async with session.lock:
         await session.log.write(LectureEnded())
+    for room in session.all_rooms():
+        room.clock.pause()
     says = Errors.class_ended_by(presenter.name) if presenter is not None else Errors.class_ended()
     session.subscribers.end(LectureOver(code="class_over", says=says))
 

@@ -5,9 +5,9 @@ The phones and the dashboard show these, and `archive` dates the answers so that
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
-from app.teaching.lectures.state import LectureState, Member, Round, Vote
+from app.teaching.lectures.state import LectureState, Member, Private, Round, Vote
 
 
 def given_answers(state: LectureState, member: Member, each: Round) -> Iterator[tuple[str, Vote]]:
@@ -20,9 +20,19 @@ def given_answers(state: LectureState, member: Member, each: Round) -> Iterator[
             yield poll.id, poll.votes[member.id]
 
 
+def shown_outcomes(state: LectureState, private: Private) -> set[str]:
+    """Return the questions that the class's run has decided, in a private room's round or a repetition of it."""
+    rounds = _of_scenario(state.rounds[private.round :], state.rounds[private.round])
+    return {poll.id for each in rounds for poll in each.polls.values() if poll.came_true is not None}
+
+
+def _of_scenario(rounds: Iterable[Round], taught: Round) -> Iterator[Round]:
+    return (each for each in rounds if (each.lesson, each.scenario) == (taught.lesson, taught.scenario))
+
+
 def counted_answers(state: LectureState, member: Member, taught: Round) -> dict[str, Vote]:
     """Return a member's first answer to each question of a round's scenario, among those that a run has decided."""
-    rounds = (each for each in state.rounds if (each.lesson, each.scenario) == (taught.lesson, taught.scenario))
+    rounds = _of_scenario(state.rounds, taught)
     answers = (answer for each in rounds for answer in given_answers(state, member, each) if answer[1].is_decided)
     counted: dict[str, Vote] = {}
     for question, vote in sorted(answers, key=lambda answer: answer[1].order):

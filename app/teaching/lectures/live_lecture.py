@@ -92,10 +92,15 @@ class LiveLecture:
         return any(room == each.room or room in each.demonstration_rooms for each in self.state.rounds)
 
     def role_in(self, room: str, member: Member) -> Role | None:
-        """Return a member's current role in a room, or None if they may not enter it."""
-        if any(private.room == room for private in member.rooms):
-            return "control"
+        """Return a member's current role in a room, or None if they may not enter it.
+
+        Grades are computed from the rooms, so nobody can change one after the lecture has ended.
+        """
+        state = self.state
         if self.is_shared(room):
-            has_it = member.presents or (self.state.control == member.id and room == self.state.round.shown_room)
-            return "control" if has_it else "watch"
-        return "watch" if member.presents else None
+            has_control = member.presents or (state.control == member.id and room == state.round.shown_room)
+        else:
+            has_control = any(private.room == room for private in member.rooms)
+            if not (has_control or member.presents):
+                return None
+        return "control" if has_control and not state.ended else "watch"

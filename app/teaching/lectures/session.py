@@ -19,6 +19,7 @@ from app.common.wire.schema import frame_type
 from app.common.wire.server import Accepted, Question, ServerFrame
 from app.lab.live.commands import WATCHER_FRAMES, answer
 from app.lab.live.own_work import given_until
+from app.lab.live.questions import add_earlier_answers
 from app.lab.live.room import Admitted, Room
 from app.lab.live.rooms import ROOMS_LIMIT, Lecture, Rooms
 from app.lab.live.viewer import Role, Viewer
@@ -26,7 +27,7 @@ from app.storage import Journal
 from app.teaching.auth.sign_out import SignOutTexts, expel
 from app.teaching.auth.tokens import member_of
 from app.teaching.event_log.log import EventLog
-from app.teaching.lectures.answers import shown_answers
+from app.teaching.lectures.answers import shown_answers, shown_outcomes
 from app.teaching.lectures.designs import judge_repairs, open_poll
 from app.teaching.lectures.live_lecture import LiveLecture
 from app.teaching.lectures.outdated_votes import needs_second_round, outdated_moments
@@ -193,6 +194,8 @@ class LectureSession(LiveLecture, Lecture):
             self.log.note(PollReleased(question=poll.id))
         if question.came_true is not None and question.came_true != poll.came_true:
             self._decide(room, poll, question.came_true)
+            for each in self.all_rooms():
+                self._share_outcomes(each)
         if before != (poll.closed, poll.is_held, poll.came_true):
             self.subscribers.mark_all_changed()
 
@@ -205,10 +208,11 @@ class LectureSession(LiveLecture, Lecture):
 
     def _asked_alone(self, room: Room, question: Question) -> None:
         """Count an answer or a skip in a private room as the student's vote, because the first answer counts."""
-        found = [(each, private) for each in self.state.students for private in each.rooms if private.room == room.id]
-        if not found or question.state == "open":
+        if room.id not in self.state.private_rooms or question.state == "open":
             return
-        ((member, private),) = found
+        member, private = self.state.private_rooms[room.id]
+        if member.removed or member.role != "learner":
+            return
         self.subscribers.note_progress(member, private)
         self.subscribers.mark_changed(member.id)
         poll = self.state.round.polls.get(question.id) if self.state.rounds[private.round] is self.state.round else None
@@ -234,18 +238,23 @@ class LectureSession(LiveLecture, Lecture):
         )
 
     def room_changed(self, room: Room) -> None:
-        """Schedule a dashboard update for a room."""
+        """Schedule a dashboard update for a room. This is also called when a viewer enters."""
         self.seen_at = self.clock()
         if self.refused and not self.is_presenting_in(room.id):
             self.refused -= {viewer.member for viewer in room.viewers}
         self.subscribers.mark_room_changed(room)
+        self._share_outcomes(room)
+
+    def _share_outcomes(self, room: Room) -> None:
+        """Tell a private room which outcomes the class has seen, so that an answer to those questions is late."""
+        if found := self.state.private_rooms.get(room.id):
+            add_earlier_answers(room, shown_outcomes(self.state, found[1]), {})
 
     def branch_author(self, room: str, branch: Branch) -> tuple[str, int | None]:
         """Return the pseudonym of a branch's author, and for a student the last position of the presenter's work."""
-        for member in self.state.members.values():
-            for private in member.rooms:
-                if private.room == room:
-                    return member.pseudonym, given_until(branch, private)
+        if room in self.state.private_rooms:
+            member, private = self.state.private_rooms[room]
+            return member.pseudonym, given_until(branch, private)
         presenter = self.state.presenter
         return presenter.pseudonym if presenter is not None else "", None
 

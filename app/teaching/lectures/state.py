@@ -278,6 +278,8 @@ class LectureState(SessionState):
         self.follow_me = True
         self.control: str | None = None
         self.members: dict[str, Member] = {}
+        self.private_rooms: dict[str, tuple[Member, Private]] = {}
+        """Each private room with its member, by room ID."""
         self.former_presenters = 0
         """The number of times that a presenter was demoted or removed."""
         self.rounds: list[Round] = []
@@ -313,8 +315,7 @@ class LectureState(SessionState):
     @property
     def room_names(self) -> list[str]:
         """The IDs of all rooms, past and present."""
-        private = [private.room for member in self.members.values() for private in member.rooms]
-        return [*(room for each in self.rounds for room in (each.room, *each.demonstration_rooms)), *private]
+        return [*(room for each in self.rounds for room in (each.room, *each.demonstration_rooms)), *self.private_rooms]
 
     @property
     def last_active_at(self) -> int:
@@ -432,6 +433,7 @@ class LectureState(SessionState):
         member, index = self.members[record.member], self._round_of(record.of)
         private = Private(record.room, index, record.branch, record.position, record.time_us)
         member.rooms.append(private)
+        self.private_rooms[private.room] = member, private
         member.last_act = record.at
         if self.rounds[index] is self.round:
             member.own, member.standing, member.since = private, None, record.at
@@ -471,6 +473,7 @@ class LectureState(SessionState):
     def _forget(self, member: str) -> None:
         super()._forget(member)
         self.members.pop(member, None)
+        self.private_rooms = {room: each for room, each in self.private_rooms.items() if each[0].id != member}
         if self.control == member:
             self.control = None
         for each in self.rounds:

@@ -128,8 +128,8 @@ class LectureKind(SessionKind[LectureSession]):
         polls = [poll for each in state.rounds for poll in each.polls.values()]
         votes = [poll.votes[member] for poll in polls for member in members if member in poll.votes]
         if state.ended:
-            # An answer that was being saved at the end counts. Later work in a private room does not.
-            # Stored grades contain this text, so a change to it would grade them again, with that later work.
+            # An answer that was being saved at the end counts. Stored grades contain this text, so a change to it
+            # would grade them again, with the work that earlier releases allowed in private rooms after the end.
             return f"{version} {sum(not vote.alone for vote in votes)}"
         standings = [standing for member in members if (standing := state.members[member].standing) is not None]
         return f"{version} {len(votes)} {[(each.goal_points, len(each.answers)) for each in standings]} {self._process}"

@@ -30,6 +30,25 @@ def verdict(given):
     return "skipped" if given["choice"] is None else {True: "right", False: "wrong", None: "locked"}[given["right"]]
 
 
+def link(owner, who, name):
+    """Tell the lecture that a member is the student who has also joined under a name."""
+    owner.ask("PUT", f"{owner.path}/members/{who.id}/entry", {"entry": name})
+
+
+def visit(who, seat, action):
+    """Open a room as a page does, let `action` use it, and leave it."""
+    session = who.served.context.lectures.find(who.course["class"])
+
+    async def use():
+        learner = Learner(await session.load_room(seat["room"]))
+        learner.viewer.member = who.id
+        await action(learner)
+        learner.room.clock.hold()
+        learner.room.leave(learner.viewer)
+
+    who.served.run(use())
+
+
 class RandomLecture:
     """A presenter and students who do whatever their pages offer."""
 
@@ -48,20 +67,14 @@ class RandomLecture:
         return reply.json() if reply.is_success else None
 
     def play(self, who, seat, action):
-        """Open a room as a page does, let `action` use it, and leave it."""
-        served = self.owner.served
-        session = served.context.lectures.find(self.owner.course["class"])
+        """Let `action` use a room, with random answers. The lecture may refuse it."""
 
-        async def visit():
-            learner = Learner(await session.load_room(seat["room"]))
-            learner.viewer.member = who.id
+        async def attempt(learner):
             learner.choose = lambda question: None if who is self.owner else self.choose(learner, question)
             with suppress(RequestError):
                 await action(learner)
-            learner.room.clock.hold()
-            learner.room.leave(learner.viewer)
 
-        served.run(visit())
+        visit(who, seat, attempt)
 
     def choose(self, learner, question):
         if isinstance(question, Pick):

@@ -35,12 +35,14 @@ export function asVoted(question, ballot) {
  * @param {Me} me
  * @param {boolean} isAlone
  */
-export function noteOn({ id, state, chosen }, { ballots, counted }, isAlone) {
+export function noteOn({ id, state, chosen, is_late }, { ballots, counted }, isAlone) {
   const ballot = ballots.find(({ question }) => question === id);
   if (ballot?.is_graded === false && !ballot.is_void) return t("This question doesn't earn points.");
   const first = counted[id] ?? (isAlone && state === "open" && !ballot?.is_void ? ballot : undefined);
   const isJudged = state === "right" || state === "wrong";
   if (first && (state === "open" || first.choice !== chosen || (isJudged && !first.right === (state === "right")))) {
+    // The lab itself says that a late answer is for practice.
+    if (first.choice === null && is_late) return "";
     if (first.choice === null) return t("You skipped this question earlier, so it doesn't earn points now.");
     if (first.right === null) return t("You've already answered this question, and your first answer counts.");
     return first.right

@@ -55,6 +55,22 @@ def entries_of_private_room(room: Room, fork: Fork | None) -> list[OwnTrace]:
     return entries
 
 
+def entries_with_all_answers(room: Room, fork: Fork | None) -> list[OwnTrace]:
+    """Return the `entries_of_private_room`, and a branch for each answer that they don't decide or ask."""
+    guide, entries = room.guide, entries_of_private_room(room, fork)
+    if guide is None:
+        return entries
+    for answer in guide.visited.own_answers().values():
+        branches = [*(each.branch for each in entries), *room.session.timeline.branches.values()]
+        deciding = (each for each in branches if guide.has_outcome(each, answer.question))
+        asking = (each for each in branches if guide.progress(each).asked(answer.question.id))
+        branch = next(deciding, None) or next(asking, None)
+        if branch is not None and all(each.branch is not branch for each in entries):
+            given = given_until(branch, fork) if fork is not None else None
+            entries.append(OwnTrace(branch, guide.extras(branch), given))
+    return entries
+
+
 def entries_to_hand_in(room: Room) -> list[OwnTrace]:
     """Return the branches that earn something, show another answer or finish the scenario.
 
@@ -66,15 +82,7 @@ def entries_to_hand_in(room: Room) -> list[OwnTrace]:
     visited, all_branches = guide.visited, room.session.timeline.branches
     if not (visited.earned_goals({}) or visited.own_answers() or visited.shown_outcomes() or visited.skipped_goals()):
         return []
-    entries = entries_of_private_room(room, None)
-    for answer in visited.own_answers().values():
-        branches = [*(each.branch for each in entries), *all_branches.values()]
-        deciding = (each for each in branches if guide.has_outcome(each, answer.question))
-        asking = (each for each in branches if guide.progress(each).asked(answer.question.id))
-        branch = next(deciding, None) or next(asking, None)
-        if branch is not None and all(each.branch is not branch for each in entries):
-            entries.append(OwnTrace(branch, guide.extras(branch)))
-    latest = all_branches[visited.latest]
+    entries, latest = entries_with_all_answers(room, None), all_branches[visited.latest]
     entries = [*(each for each in entries if each.branch is not latest), OwnTrace(latest, guide.extras(latest))]
     finished = [each for each in all_branches.values() if guide.progress(each).is_complete]
     if finished and not any(each.branch in finished for each in entries):

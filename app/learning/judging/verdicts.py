@@ -75,6 +75,10 @@ def _answer(
     # The prompt of a question that was never asked may name servers that are not known yet.
     has_gaps = _PLACEHOLDER.search(filled(question.prompt, values)) is not None
     prompt = (has_gaps and scenario.steps[question.step].title) or readable(question.prompt, values)
+    if answer is not None and answer.is_passed and (vote := replay.given.get(question.id)) and vote.choice:
+        # A presenter has skipped the question after this vote, which still counts as participation.
+        choice = filled(question.describe(vote.choice), values)
+        return AnswerResult(question.id, prompt, worth, 0, "undecided", choice, aim=question.aim)
     if answer is not None and answer.is_skipped:
         # An answer from before the jump may be in another trace. One from after it is marked as late there.
         return AnswerResult(question.id, prompt, worth, 0, "skipped", aim=question.aim)

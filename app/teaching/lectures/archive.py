@@ -13,7 +13,7 @@ from app.common.archives import archive_entry
 from app.common.security import Signer
 from app.common.texts import Errors
 from app.lab.live.guide import Guide
-from app.lab.live.own_work import OwnTrace, entries_of_private_room
+from app.lab.live.own_work import OwnTrace, entries_of_private_room, entries_with_all_answers
 from app.lab.live.recording import header_of, sign
 from app.lab.live.room import Room
 from app.learning.lessons.marks import PRESENTER
@@ -129,7 +129,8 @@ def _entries(state: LectureState, job: Job, room: Room) -> list[OwnTrace]:
         given = _ballots(state, job.member, job.round)
         entries = _followed(state, job.round, given, room, room.guide)
     else:
-        entries, given = entries_of_private_room(room, job.private), job.private.answers
+        own_entries = entries_of_private_room if state.grading_version == 1 else entries_with_all_answers
+        entries, given = own_entries(room, job.private), job.private.answers
     counted = counted_answers(state, job.member, job.round).items()
     earlier = {question: vote for question, vote in counted if question in given and vote.order < given[question].order}
     return [_dated_after(entry, earlier) for entry in entries]
@@ -151,7 +152,7 @@ def _followed(
 ) -> list[OwnTrace]:
     """Return the presenter's active branch with a member's votes, and each other branch that decided one of them.
 
-    A vote that the presenter skipped has no verdict, so it is left out if another round has graded its question.
+    A vote that the presenter skipped has no verdict, so its question stays skipped in the trace.
     """
     polls, graded = taught.polls.values(), asked_questions(state, taught.lesson or "")
     passed = {poll.id for poll in polls if poll.came_true is None and (taught.scenario, poll.id) in graded}
@@ -178,9 +179,12 @@ def _followed(
     for branch, votes in ballots.items():
         declined = tuple(replace(each, who=PRESENTER) for each in guide.declined(branch))
         skipped = guide.progress(branch).skipped
-        answers = [each for each in votes if each.question not in passed & skipped.questions]
-        skipped = replace(skipped, questions=skipped.questions - {answer.question for answer in answers})
-        extras = Extras((*_skips(guide, branch, answers), *answers), declined=declined, skipped=skipped)
+        judged = {each.question for each in votes if given[each.question].is_decided}
+        if state.grading_version == 1:
+            # A skipped vote is judged too, unless another round has graded its question.
+            judged = {each.question for each in votes} - (passed & skipped.questions)
+        skipped = replace(skipped, questions=skipped.questions - judged)
+        extras = Extras((*_skips(guide, branch, votes), *votes), declined=declined, skipped=skipped)
         entries.append(OwnTrace(branch, extras, branch.last_position))
     return entries
 

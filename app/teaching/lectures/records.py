@@ -12,6 +12,12 @@ from app.storage.unknown_names import NamesOf
 from app.teaching.event_log.records import MemberRecord
 from app.teaching.sessions.records import PersonFields, PlaceFields, SessionRecord, SettingsRecord
 
+GRADING_VERSION: Final = 2
+"""The rules by which a new lecture's archive is written. A stored lecture keeps its version, and so its points.
+
+In version 1, a vote that the presenter skipped is judged, and a branch is left out if it only decides a wrong answer.
+"""
+
 # The lecture
 
 
@@ -21,6 +27,7 @@ class LectureOpened(SettingsRecord, kind="opened"):
     code: str
     course: str = optional("")
     place: PlaceFields | None = optional(None)
+    grading_version: int = optional(1)
 
 
 class RoundStarted(TimedRecord, kind="moved"):

@@ -21,7 +21,7 @@ from app.teaching.auth.tokens import Capability, seal, unseal
 from app.teaching.grading.weights import LECTURE_WEIGHTS
 from app.teaching.lectures import actions
 from app.teaching.lectures.forgetting import forget_lecture
-from app.teaching.lectures.records import LectureOpened, MemberJoined
+from app.teaching.lectures.records import GRADING_VERSION, LectureOpened, MemberJoined
 from app.teaching.lectures.session import LectureSession
 from app.teaching.lectures.state import LectureState, Member
 from app.teaching.roster.entries import RosterEntry, key_of
@@ -95,7 +95,11 @@ class LectureRegistry(Registry[LectureSession]):
         title, name = read_title(title), read_name(name)
         session = self._new_session(secrets.token_hex(8))
         weights = None if course else dict(LECTURE_WEIGHTS)
-        await session.log.write(LectureOpened(code=self._free_code(), title=title, course=course, weights=weights))
+        await session.log.write(
+            LectureOpened(
+                code=self._free_code(), title=title, course=course, weights=weights, grading_version=GRADING_VERSION
+            )
+        )
         joined = await self._add(session, name, "owner")
         await actions.move(session, room)
         self._sessions[session.state.id] = session

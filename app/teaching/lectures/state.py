@@ -271,6 +271,7 @@ class LectureState(SessionState):
     def __init__(self, identity: str) -> None:
         super().__init__(identity)
         self.opened = 0
+        self.grading_version = 1
         self.ended = False
         self.locked = False
         self.frozen = False
@@ -333,6 +334,7 @@ class LectureState(SessionState):
         match record := LECTURE_STREAM.read(kind, data):
             case LectureOpened():
                 self.code, self.opened, self.course = record.code, record.at, record.course
+                self.grading_version = record.grading_version
                 self._change_settings(record)
                 self.resource_link = ResourceLink(**record.place) if record.place else None
             case RoundStarted():

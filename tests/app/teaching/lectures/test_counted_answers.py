@@ -2,10 +2,28 @@
 
 import pytest
 
-from tests.app.classmates import QUESTION, act, presenter, row_of, student, vote
-from tests.app.teaching.lectures.test_points_agree import scores, show_outcome, verdict
+from app.teaching.lectures import registry
+from tests.app.classmates import QUESTION, act, ask_class, presenter, row_of, student, vote
+from tests.app.teaching.lectures.test_points_agree import scores, show_outcome, verdict, visit
+from tests.app.watching import ask
 
 pytestmark = pytest.mark.slow
+
+
+@pytest.fixture(params=[False, True], ids=["new", "stored"])
+def is_stored(request, monkeypatch):
+    """Whether the test's lectures are stored as earlier releases stored them."""
+    if request.param:
+        monkeypatch.setattr(registry, "GRADING_VERSION", 1)
+    return request.param
+
+
+def send(line, **frame):
+    line.send(request=9, **frame)
+    while (reply := line.receive()).get("request") != 9:
+        pass
+    assert reply["type"] != "error", reply
+    return reply
 
 
 def points(owner):
@@ -52,3 +70,42 @@ def test_private_room_stops_playing_at_the_end(serve):
     line.until("pace", lambda frame: frame["playing"])
     owner.ask("POST", f"{owner.path}/end", {})
     assert not owner.served.context.rooms.find(seat["room"]).clock.playing
+
+
+@pytest.mark.parametrize("how", ["skip_question", "open_step"])
+def test_skipped_vote_earns_only_participation(serve, how, is_stored):
+    owner = presenter(serve())
+    owner.ask("PUT", f"{owner.path}/weights", {"asked_only": 0, "participation": 10})
+    ada, lead = student(owner, "Ada"), owner.enter()
+    ask_class(lead)
+    vote(ada.enter(), "stands")
+    if how == "skip_question":
+        send(lead, type=how, question=QUESTION)
+        act(lead, "timeout S4")
+    else:
+        send(lead, type=how, step="votes")
+    assert verdict(row_of(owner, ada)["answers"][QUESTION]) == verdict(ada.whole()["me"]["ballots"][0]) == "locked"
+    assert points(owner) == {"Ada": 10 + is_stored}
+
+
+def test_wrong_answer_on_an_abandoned_branch_is_the_first_answer(serve, is_stored):
+    owner = presenter(serve())
+    owner.ask("PUT", f"{owner.path}/weights", {"asked_only": 0, "goals": 0})
+    ada = student(owner, "Ada")
+    ask_class(owner.enter())
+
+    async def follow(learner):
+        await learner.follow(0)
+        await learner.follow(1)
+
+    async def answer_wrongly_and_go_back(learner):
+        learner.choose = lambda question: "yes" if question.id == "two-of-two" else None
+        await follow(learner)
+        # The step's goals are met by then, so the abandoned branch has nothing more than the outcome.
+        position = learner.progress.answer_to("two-of-two").decided_at - 1
+        await ask(learner.room, learner.viewer, type="fork", request=1, branch="main", position=position)
+
+    visit(ada, ada.explore(), answer_wrongly_and_go_back)
+    visit(ada, ada.explore(anew=True), follow)
+    assert verdict(row_of(owner, ada)["counted"]["two-of-two"]) == "wrong"
+    assert points(owner) == {"Ada": int(is_stored)}

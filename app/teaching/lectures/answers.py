@@ -31,12 +31,17 @@ def _of_scenario(rounds: Iterable[Round], taught: Round) -> Iterator[Round]:
 
 
 def counted_answers(state: LectureState, member: Member, taught: Round) -> dict[str, Vote]:
-    """Return a member's first answer to each question of a round's scenario, among those that a run has decided."""
+    """Return a student's first answer to each question of a round's scenario, among those that a run has decided.
+
+    The student may have given it as another member, if they have joined twice.
+    """
+    members = [state.members[each] for each in state.roster.matching.members_like(member.id)]
     rounds = _of_scenario(state.rounds, taught)
-    answers = (answer for each in rounds for answer in given_answers(state, member, each) if answer[1].is_decided)
+    answers = (answer for each in rounds for own in members for answer in given_answers(state, own, each))
     counted: dict[str, Vote] = {}
     for question, vote in sorted(answers, key=lambda answer: answer[1].order):
-        counted.setdefault(question, vote)
+        if vote.is_decided:
+            counted.setdefault(question, vote)
     return counted
 
 

@@ -98,11 +98,9 @@ def problem_points(rubric: Rubric) -> float:
 
 
 def outcome_of(problem: PosedProblem, members: Collection[str]) -> AttemptOutcome | None:
-    """Return the first answer of a student, who may have joined as several members."""
-    answers = [problem.answers[member] for member in members if member in problem.answers]
-    if not answers:
+    """Return the outcome of a student's first answer."""
+    if (first := problem.first_answer(members)) is None:
         return None
-    first = min(answers, key=lambda each: each.at)
     misconception = None if first.group in (CORRECT, OTHER) else first.group
     return AttemptOutcome(problem.key, True, first.group == CORRECT, first.at, misconception)
 

@@ -120,7 +120,8 @@ async def answer(session: LectureSession, practice: Practice, member: Member, qu
     """
     voting.open_poll(session, question)
     poll, problem = _find(session, question)
-    if member.id in poll.votes or member.id in problem.pending:
+    members = session.state.roster.matching.members_like(member.id)
+    if any(each in poll.votes or each in problem.pending for each in members):
         raise RequestError("bad_answer", Errors.answered_already(), where="question", status=409)
     problem.pending.add(member.id)
     try:
@@ -145,7 +146,7 @@ async def problem_document(session: LectureSession, practice: Practice, member: 
     part = await judge.pose()
     if part["digest"] != problem.digest:
         raise RequestError("problem_changed", PracticeErrors.changed(), where="question", status=409)
-    own = problem.answers.get(member.id)
+    own = problem.first_answer(session.state.roster.matching.members_like(member.id))
     document: Document = {"part": part, "response": own and own.response, "verdict": None, "groups": None}
     if member.presents and poll.closed:
         document["groups"] = [_group_document(each) for each in await _group_answers(session, judge, problem)]

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from itertools import count
 from typing import Any, Final
@@ -163,6 +163,10 @@ class PosedProblem:
     answers: dict[str, ProblemAnswer] = field(default_factory=dict)
     pending: set[str] = field(default_factory=set)
     is_graded: bool = True
+
+    def first_answer(self, members: Container[str]) -> ProblemAnswer | None:
+        """Return the first answer of a student, who may have joined as several members."""
+        return next((answer for member, answer in self.answers.items() if member in members), None)
 
 
 @dataclass(slots=True)

@@ -93,7 +93,7 @@ class RosterMember:
     """The key (see `key_of`) of the person whom the member was linked to afterwards. It overrides `picked`."""
 
 
-@dataclass(slots=True)
+@dataclass
 class Matching:
     """The graded members by ID: their `people`, and their `entries` if they are on the roster.
 
@@ -105,6 +105,17 @@ class Matching:
     entries: dict[str, RosterEntry] = field(default_factory=dict)
     primary: dict[str, str] = field(default_factory=dict)
     holders: dict[str, str] = field(default_factory=dict)
+
+    def members_like(self, member: str) -> list[str]:
+        """Return all members who are the same student as this one, in the order in which they enrolled."""
+        return self._groups[self.primary[member]] if member in self.primary else [member]
+
+    @cached_property
+    def _groups(self) -> dict[str, list[str]]:
+        groups: dict[str, list[str]] = {}
+        for member, first in self.primary.items():
+            groups.setdefault(first, []).append(member)
+        return groups
 
 
 class _Index:

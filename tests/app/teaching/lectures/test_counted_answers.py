@@ -4,7 +4,8 @@ import pytest
 
 from app.teaching.lectures import registry
 from tests.app.classmates import QUESTION, act, ask_class, presenter, row_of, student, vote
-from tests.app.teaching.lectures.test_points_agree import scores, show_outcome, verdict, visit
+from tests.app.graded import parts_of, right, spy_on_keys, wrong
+from tests.app.teaching.lectures.test_points_agree import link, scores, show_outcome, verdict, visit
 from tests.app.watching import ask
 
 pytestmark = pytest.mark.slow
@@ -109,3 +110,24 @@ def test_wrong_answer_on_an_abandoned_branch_is_the_first_answer(serve, is_store
     visit(ada, ada.explore(anew=True), follow)
     assert verdict(row_of(owner, ada)["counted"]["two-of-two"]) == "wrong"
     assert points(owner) == {"Ada": int(is_stored)}
+
+
+def test_student_who_joined_twice_sees_their_first_answers_on_both_phones(serve, monkeypatch):
+    keys, owner = spy_on_keys(monkeypatch), presenter(serve())
+    ada = student(owner, "Ada")
+    again = student(owner, "Ada L")
+    ask_class(owner.enter())
+    vote(again.enter(), "asks")
+    vote(ada.enter(), "stands")
+    show_outcome(owner)
+    question = owner.ask("POST", f"{owner.path}/problems", {"type": "who-can-win", "level": 1}, 201)["question"]
+    problem = f"{owner.path}/problems/{question}"
+    for who, respond in ((again, wrong), (ada, right)):
+        who.client.post(f"{problem}/answer", json={"response": respond(parts_of(keys[-1])[0], None)}).raise_for_status()
+    owner.ask("POST", f"{owner.path}/reveal", {"question": question})
+    link(owner, again, "Ada")
+    assert points(owner) == {"Ada": 0}
+    for who in (ada, again):
+        assert verdict(who.whole()["me"]["counted"][QUESTION]) == "wrong"
+        assert verdict(row_of(owner, who)["counted"][QUESTION]) == "wrong"
+        assert not who.ask("GET", problem)["verdict"]["correct"]

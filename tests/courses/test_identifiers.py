@@ -34,7 +34,8 @@ class Door:
         else:
             made = admin.ask("POST", "/api/homework", place, 201)
             api, identity, action, field = "/api/homework", made["homework"], "begin", "identity"
-        self.term, code = Term.of(admin, f"{api}/{identity}"), {"code": made["code"]}
+        self.path = f"{api}/{identity}"
+        self.term, code = Term.of(admin, self.path), {"code": made["code"]}
         self._look, self._join = ("POST", f"{api}/look", code), (f"{api}/{action}", field, code)
 
     def look(self):
@@ -177,3 +178,41 @@ def test_a_student_on_a_second_device_is_told_how_to_rejoin_a_lecture(serve):
     door = Door(serve(), "lecture", ROSTER)
     assert door.join("S1").status_code == 201
     assert door.join("S1").json()["says"].endswith("ask your instructor for a link to rejoin.")
+
+
+@pytest.mark.parametrize("is_uploaded_later", [False, True])
+@pytest.mark.parametrize("other", ["Cy Young,", "Cy Young,cy@example.edu", "Wei Wang (1),"])
+@pytest.mark.parametrize("way", ["course", "lecture", "homework"])
+def test_identical_rows_are_students_with_their_own_work(serve, way, other, is_uploaded_later):
+    roster = f"Name,Email\nWei Wang,\nWei Wang,\n{other}\n"
+    door = Door(serve(), way, "" if is_uploaded_later else roster)
+    if is_uploaded_later:
+        door.term.owner.ask("PUT", f"{door.term.path}/roster", {"text": roster})
+    labels = [label for label in door.term.rows() if label.startswith("Wei")]
+    assert len(door.term.rows()) == 3
+    for number, label in enumerate(labels, 1):
+        assert door.join(label, **({"picked": True} if way == "lecture" else {})).status_code == 201
+        assert door.joined() == labels[:number]
+    if way != "course":
+        assert len({each["entry"] for each in door.term.owner.ask("GET", f"{door.path}/list")["entries"]}) == 3
+        grades = door.term.owner.ask("POST", f"{door.path}/grades", {"form": "totals"})["students"]
+        assert len({each["student"] for each in grades if each["student"].startswith("Wei")}) == len(labels)
+
+
+@pytest.mark.parametrize("way", ["course", "lecture", "homework"])
+def test_a_student_who_sees_no_list_need_not_know_how_the_roster_writes_their_name(serve, way):
+    names = ["Lovelace, Ada", "José García", "Wang Wei", "Wei Wang", "Ben Alan Stone"]
+    door = Door(serve(), way, "Name,ID\n" + "".join(f'"{name}",\n' for name in names) + "Cy Young,S1\n")
+    for typed in ("Young, Cy", "Wei, Wang", "Ada", "Ben Stone"):
+        assert door.join(typed).is_client_error
+    assert all(door.join(typed).status_code == 201 for typed in ("Ada Lovelace", "jose garcia", "Wei Wang"))
+    assert sorted(door.joined()) == sorted(["Lovelace, Ada", "José García", "Wei Wang"])
+
+
+@pytest.mark.parametrize("way", ["course", "lecture", "homework"])
+def test_a_student_with_an_identifier_is_not_sent_to_the_place_of_a_namesake_without_one(serve, way):
+    door = Door(serve(), way, "Name,ID\nWei Wang,S1\nWei Wang,\nCy Young,\n")
+    assert "student ID" in door.join("Wei Wang").json()["says"]
+    assert door.joined() == []
+    assert (door.join("S1").status_code, door.join("Wei Wang (2)").status_code) == (201, 201)
+    assert door.joined() == ["Wei Wang (2)", "Wei Wang (S1)"]

@@ -38,7 +38,7 @@ async def create_implicit_course(
     courses: Courses, session: LectureSession | HomeworkSession, students: Sequence[Person], asks: Asks
 ) -> None:
     """Create and store the course of a new lecture or homework. Raises RequestError."""
-    session.state.roster.update(students)
+    session.state.roster.set_students({f"s{number}": each for number, each in enumerate(students, 1)}, {})
     await _add_course(courses, session, asks).log.save()
 
 

@@ -24,7 +24,7 @@ from app.teaching.lectures.forgetting import forget_lecture
 from app.teaching.lectures.records import GRADING_VERSION, LectureOpened, MemberJoined
 from app.teaching.lectures.session import LectureSession
 from app.teaching.lectures.state import LectureState, Member
-from app.teaching.roster.entries import RosterEntry, key_of
+from app.teaching.roster.entries import RosterEntry
 from app.teaching.roster.names import (
     MAX_NAME_LENGTH,
     new_pseudonym,
@@ -147,11 +147,11 @@ class LectureRegistry(Registry[LectureSession]):
             return Joined(session, member, is_new=False)
         async with session.lock:
             entry = _choose_entry(session.state, typed, role, picked=picked, sure=sure)
-            name = read_name(printable(entry.person.name)[:MAX_NAME_LENGTH] if entry is not None else typed)
+            name = read_name(printable(entry.public_label)[:MAX_NAME_LENGTH] if entry is not None else typed)
             self._check_can_join(session)
             joined = await self._add(session, name, role)
             if entry is not None:
-                await session.log.write(MemberIdentified(member=joined.member.id, entry=key_of(entry.person)))
+                await session.log.write(MemberIdentified(member=joined.member.id, entry=entry.key))
         session.subscribers.mark_all_changed()
         return joined
 

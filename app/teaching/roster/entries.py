@@ -4,14 +4,14 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Container, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Final, Literal, get_args
 
 from app.common.errors import RequestError
 from app.teaching.roster.names import distinct, printable
 from app.teaching.roster.texts import RosterErrors
-from app.teaching.roster_files.people import Person, PersonIndex, called, match, plain
+from app.teaching.roster_files.people import Person, PersonIndex, called, match, name_words, plain
 from raft_core.phrase import Text
 
 Field = Literal["name", "id", "email", "login"]
@@ -60,6 +60,16 @@ class RosterEntry:
     label: str = ""
     dropped: bool = False
     public_label: str = ""
+
+    @property
+    def distinct_person(self) -> Person:
+        """The person, with a number after the name if nothing else tells them from a namesake."""
+        return self.person if self.person.has_identifier else replace(self.person, name=self.label)
+
+    @property
+    def key(self) -> str:
+        """The key with which a member is linked to this entry."""
+        return key_of(self.distinct_person)
 
     @property
     def proof(self) -> Field | None:
@@ -208,10 +218,16 @@ class Roster:
     def pick_by_identifier(self, typed: str) -> RosterEntry | None:
         """Return the listed entry whose best identifier was typed, unless another entry has that value too.
 
-        Classmates know a name or an e-mail address, so these identify only a student who has nothing better.
+        Classmates know a name or an e-mail address, so these identify only a student who has nothing better. No list
+        shows how the roster writes a name, so its word order and accents matter only between two students.
         """
-        found = [entry for by in FIELDS if (entry := self.pick(typed, by)) and field_of(entry.person) == by]
-        return found[0] if len(found) == 1 else None
+        if found := [entry for by in FIELDS if (entry := self.pick(typed, by)) and field_of(entry.person) == by]:
+            return found[0] if len(found) == 1 else None
+        words = name_words(Person(typed))
+        match [each for each in self.entries.values() if name_words(each.person) == words]:
+            case [entry] if words and not entry.dropped and field_of(entry.person) == "name":
+                return entry
+        return None
 
     def is_dropped(self, typed: str, by: Field | None) -> bool:
         """Return whether a dropped student has the typed value in a field, or with None as their best identifier."""
@@ -263,6 +279,7 @@ class Roster:
         self._list([each for each in entries if not each.dropped], [each for each in entries if each.dropped])
         # A dropped student still makes a name ambiguous, or they could pick their namesake's entry.
         _label(entries)
+        self._by_key |= {entry.key: entry for entry in self.listed}
 
     def _list(self, listed: Sequence[RosterEntry], dropped: Sequence[RosterEntry] = ()) -> None:
         for entry in self.listed:
@@ -353,7 +370,7 @@ class Roster:
         matching, first = Matching(entries=entries), dict[str, str]()
         for member in members:
             if (entry := entries.get(member.id)) is not None:
-                person, student = entry.person, entry.id
+                person, student = entry.distinct_person, entry.id
                 matching.holders.setdefault(entry.id, member.id)
             else:
                 person = enrolled.get(member.entry or "", member.person)
@@ -376,17 +393,24 @@ def offered_names(entries: Iterable[RosterEntry]) -> list[str]:
     return list(dict.fromkeys(entry.public_label for entry in entries))
 
 
+def _numbered(names: Sequence[str]) -> list[str]:
+    """Append a number to each name that occurs several times, skipping those that would give another of the names."""
+    counts, last, numbered = Counter(map(_normalize, names)), Counter[str](), list(names)
+    for at, name in enumerate(names):
+        key = _normalize(name)
+        while counts[key] > 1 and _normalize(numbered[at]) in counts:
+            last[key] += 1
+            numbered[at] = f"{name} ({last[key]})"
+    return numbered
+
+
 def _label(entries: Sequence[RosterEntry]) -> None:
     """Set the labels that distinguish namesakes."""
-    names = [_normalize(entry.person.name) for entry in entries]
-    counts, seen = Counter(names), Counter[str]()
-    for entry, name in zip(entries, names, strict=True):
+    for entry, numbered in zip(entries, _numbered([entry.person.name for entry in entries]), strict=True):
         person = entry.person
-        seen[name] += 1
-        suffix = key_of(person) if person.has_identifier else seen[name]
-        entry.label = person.name if counts[name] == 1 else f"{person.name} ({suffix})"
-        is_bare = counts[name] == 1 or entry.proof is not None
-        entry.public_label = person.name if is_bare else f"{person.name} ({seen[name]})"
+        shows_identifier = numbered != person.name and person.has_identifier
+        entry.label = f"{person.name} ({key_of(person)})" if shows_identifier else numbered
+        entry.public_label = person.name if entry.proof is not None else numbered
 
 
 def _normalize(text: str) -> str:

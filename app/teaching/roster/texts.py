@@ -19,8 +19,8 @@ class RosterErrors(Texts):
     namesake_login = Text("Several students are named {name}. Enter your login too.")
     namesake_email = Text("Several students are named {name}. Enter your email address too.")
     namesake_number = Text(
-        "Several students are named {name}. Ask your instructor for your number and enter it after your name, as in "
-        "“{example}”."
+        "Several students are named {name}. If the roster has your student ID, login or email address, enter that. "
+        "Otherwise, ask your instructor for your number and enter it after your name, as in “{example}”."
     )
     wrong_identifier = Text("The list has no {name} with “{value}”. Check it for typos, or ask your instructor.")
     identifier_needed = Text(

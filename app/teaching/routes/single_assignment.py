@@ -76,7 +76,7 @@ class GradesRequest(Body):
     def options(self, words: Words, absent: Sequence[RosterEntry]) -> GradeRequest:
         """Return the grading options, with warnings in the language of `words`."""
         points = self.points.model_dump(exclude_none=True)
-        zeros = {f"absent-{entry.id}": entry.person for entry in absent if self.missing == "zero"}
+        zeros = {f"absent-{entry.id}": entry.distinct_person for entry in absent if self.missing == "zero"}
         destination = Destination(self.gradebook, maximum=self.maximum, keep_higher=self.keep_higher)
         return GradeRequest(self.form, True, self.lesson, points, destination, words.tag, self.column.strip(), zeros)
 

@@ -20,7 +20,7 @@ def roster_document(roster: Roster) -> dict[str, Any]:
     """
     members = [member for member in roster.members.values() if member.graded]
     if roster.listed:
-        entries = [{"entry": key_of(entry.person), "name": entry.label} for entry in roster.listed]
+        entries = [{"entry": entry.key, "name": entry.label} for entry in roster.listed]
         unclear = {member.id for member in members if member.id not in roster.matching.entries}
     else:
         entries = [{"entry": key_of(member.person), "name": member.person.name} for member in members]

@@ -25,7 +25,7 @@ const FALLBACKS = {
   id: "",
   login: t("If the roster doesn't have that, enter your login."),
   email: t("If the roster doesn't have that, enter your email address."),
-  name: t("If the roster has only your name, enter your name."),
+  name: t("If the roster has only your name, enter your full name."),
 };
 const REPLACEMENTS = {
   id: t("If the roster has your student ID, enter that instead."),
@@ -44,7 +44,7 @@ const IDENTIFIER = { autocomplete: "off", autocapitalize: "none", maxlength: 100
 export function createIdentityField({ accepts: [kind, ...others], says, names }) {
   const isOnlyKind = others.length === 0;
   const [label, attributes] = [
-    LABELS[kind],
+    kind === "name" && !isOnlyKind ? t("Your full name") : LABELS[kind],
     isOnlyKind && kind === "name" ? {} : isOnlyKind && kind === "email" ? EMAIL : IDENTIFIER,
   ];
   const hint = [...others.map((each) => (kind === "name" ? REPLACEMENTS : FALLBACKS)[each]), says].join(" ");

@@ -10,8 +10,6 @@ from starlette.responses import HTMLResponse, JSONResponse, Response
 
 from app.common.http.own_pages import check_type
 from app.common.http.request_body import read_body
-from app.common.security import POLICY_HEADER
-from app.lab.offline.page import policy_of
 from app.lab.routes.log_imports import SERVER_TAG
 from app.learning.practice.documents import translate
 from app.teaching.context import Context
@@ -21,6 +19,7 @@ from app.teaching.grading.uploads.export_file import ExportRequest
 from app.teaching.grading.uploads.files import MAX_PART_BYTES, MAX_TOTAL_BYTES
 from app.teaching.grading.uploads.registry import KEEP_HOURS, TraceUpload
 from app.teaching.grading.uploads.texts import UploadTexts
+from app.teaching.routes.personal_pages import personal_page
 from app.teaching.routes.requests import MAX_TABLE_BYTES, NO_STORE, Auth, Body, EmptyRequest
 
 PART_TYPE: Final = "application/octet-stream"
@@ -113,12 +112,14 @@ def uploads_router(context: Context) -> APIRouter:
     @router.get("/api/uploads/{identity}/report/{number}", response_class=HTMLResponse)
     async def report(request: Request, identity: str, number: int, query: ChoicesQuery) -> HTMLResponse:
         """Return a student's report."""
-        return _standalone(await uploads.run(find(request, identity), jobs.report, query.choices, number))
+        page = await uploads.run(find(request, identity), jobs.report, query.choices, number)
+        return personal_page(page, context.settings.root_path)
 
     @router.get("/api/uploads/{identity}/runs/{digest}", response_class=HTMLResponse)
     async def replay(request: Request, identity: str, digest: str) -> HTMLResponse:
         """Return the page that replays a trace."""
-        return _standalone(await uploads.run(find(request, identity), jobs.run_page, digest))
+        page = await uploads.run(find(request, identity), jobs.run_page, digest)
+        return personal_page(page, context.settings.root_path)
 
     @router.post("/api/uploads/{identity}/export")
     async def export(request: Request, identity: str, query: ChoicesQuery) -> JSONResponse:
@@ -129,7 +130,3 @@ def uploads_router(context: Context) -> APIRouter:
         return JSONResponse(file, headers=NO_STORE)
 
     return router
-
-
-def _standalone(page: str) -> HTMLResponse:
-    return HTMLResponse(page, headers={POLICY_HEADER: policy_of(page), **NO_STORE})

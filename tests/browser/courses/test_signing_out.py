@@ -36,6 +36,22 @@ def test_a_dropped_student_is_told_and_signing_out_closes_their_homework(page, w
     ignore_refusals(watch)
 
 
+def test_signing_out_takes_reports_and_replays_off_the_screen(page, serve):  # noqa: F811
+    term = Term.create(serve())
+    homework, ada = term.assign("homework"), term.join("Ada Lovelace")
+    term.do_homework(ada, homework)
+    term.settle()
+    open_as(page, term, term.owner)
+    open_as(page, term, ada, "/me")
+    paths = [f"{term.mine(homework)}/report", f"/api/homework/{homework['target']}/report"]
+    tabs = {path: page.context.new_page() for path in (*paths, f"{term.grade_path(homework, ada)}/runs/1")}
+    for path, tab in tabs.items():
+        assert tab.goto(f"{term.served.http}{path}").ok
+    sign_out(page)
+    for tab in tabs.values():
+        expect(tab).to_have_url(f"{term.served.http}/")
+
+
 @pytest.mark.parametrize("downloads", [False, True])
 def test_a_dropped_student_keeps_their_code_after_signing_out(page, watch, serve, downloads):  # noqa: F811
     term = Term.create(serve(), asks="identifier")

@@ -5,14 +5,12 @@ from __future__ import annotations
 from starlette.responses import HTMLResponse
 
 from app.common.errors import RequestError
-from app.common.security import POLICY_HEADER
-from app.lab.offline.page import policy_of
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.course import Course, Student
 from app.teaching.courses.documents import Documents
 from app.teaching.courses.registry import Courses
 from app.teaching.courses.texts import CourseErrors
-from app.teaching.routes.requests import NO_STORE
+from app.teaching.routes.personal_pages import personal_page
 
 
 async def report_response(
@@ -23,4 +21,4 @@ async def report_response(
     page = await courses.kinds[assignment.kind].report(course, assignment, student.id) if has_report else None
     if page is None:
         raise RequestError("no_report", CourseErrors.no_report(), where="assignment", status=404)
-    return HTMLResponse(page, headers={POLICY_HEADER: policy_of(page), **NO_STORE})
+    return personal_page(page, courses.services.lectures.settings.root_path)

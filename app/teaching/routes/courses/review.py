@@ -6,9 +6,7 @@ from fastapi import APIRouter, Request
 from starlette.responses import HTMLResponse, JSONResponse
 
 from app.common.errors import RequestError
-from app.common.security import POLICY_HEADER
 from app.common.wire.course.grades import Work
-from app.lab.offline.page import policy_of
 from app.learning.practice.documents import translate
 from app.learning.practice.graded import GradedProblems
 from app.learning.practice.texts import GradedErrors
@@ -19,7 +17,7 @@ from app.teaching.courses.review import find_problems, find_runs, replay_page
 from app.teaching.courses.rounds import summarize_rounds
 from app.teaching.courses.texts import CourseErrors
 from app.teaching.routes.courses.auth import CourseAuth, respond
-from app.teaching.routes.requests import NO_STORE
+from app.teaching.routes.personal_pages import personal_page
 
 
 def review_router(context: Context) -> APIRouter:
@@ -59,7 +57,7 @@ def review_router(context: Context) -> APIRouter:
         page = await context.workers.submit(replay_page, text) if text is not None else None
         if page is None:
             raise RequestError("no_replay", CourseErrors.no_replay(), where="number", status=404)
-        return HTMLResponse(page, headers={POLICY_HEADER: policy_of(page), **NO_STORE})
+        return personal_page(page, context.settings.root_path)
 
     @router.get("/problems/{exercise}/{number}")
     async def attempt(

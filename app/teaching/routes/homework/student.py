@@ -6,11 +6,10 @@ import asyncio
 from typing import Final
 
 from fastapi import APIRouter, Request, Response
-from starlette.responses import HTMLResponse, JSONResponse
+from starlette.responses import JSONResponse
 
 from app.common.errors import RequestError
 from app.common.http.rate_limits import address_of
-from app.common.security import POLICY_HEADER
 from app.common.texts import Errors, Legal, Parts
 from app.common.wire.homework import Own
 from app.lab.live.opening import OpenRoomRequest, open_room
@@ -41,6 +40,7 @@ from app.teaching.routes.homework.requests import (
     UploadRequest,
     cookie_of,
 )
+from app.teaching.routes.personal_pages import personal_page
 from app.teaching.routes.requests import NO_STORE, CodeRequest, EmptyRequest
 from raft_core.text import TextError, text_of
 from raft_core.trace.read import TraceError, read_header, read_trace
@@ -149,7 +149,7 @@ def work_router(context: Context) -> APIRouter:
         page = await report(homework, context.signer, context.workers, student)
         # The page declares its own policy for its inline scripts and styles.
         framers = " ".join(context.lti.platforms.origins) or "'none'"
-        return HTMLResponse(page, headers={**NO_STORE, POLICY_HEADER: f"frame-ancestors {framers}"})
+        return personal_page(page, context.settings.root_path, f"frame-ancestors {framers}")
 
     @router.get("/link")
     async def link(request: Request, identity: str) -> JSONResponse:

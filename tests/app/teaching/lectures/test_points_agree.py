@@ -19,6 +19,8 @@ from tests.grading.archives import grade_sheets
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("replay_cache")]
 SCENARIOS = (SCENARIO, "the-election-restriction")
 MOVES = 45
+SECOND_NAME = "Ada L"
+"""The name under which Ada joins a second time."""
 
 
 def scores(owner):
@@ -59,6 +61,10 @@ class RandomLecture:
         self.solved = dict.fromkeys(("Ada", "Ben", "Cy"), 0)
         self.problems = 0
         self.seats = []
+        self.missed = set()
+        self.asked_only = seed % 3 != 2
+        if not self.asked_only:
+            self.owner.ask("PUT", f"{self.owner.path}/weights", {"asked_only": 0})
 
     def post(self, who, path, **body):
         """Send a request that the lecture may refuse."""
@@ -106,6 +112,12 @@ class RandomLecture:
     async def rewind(self, learner):
         await learner.restart(self.dice.randrange(len(learner.progress.began)))
 
+    async def fork(self, learner):
+        """Go back a few events, which may be to just before an outcome."""
+        branch = learner.room.branch
+        position = max(0, branch.last_position - self.dice.randrange(1, 6))
+        await ask(learner.room, learner.viewer, type="fork", request=1, branch=branch.id, position=position)
+
     async def skip(self, learner):
         if (held := learner.progress.held) is not None:
             await ask(learner.room, learner.viewer, type="skip_question", request=1, question=held.id)
@@ -119,7 +131,7 @@ class RandomLecture:
         weights = {"vote": 9 * bool(voting), "again": 2 * bool(voting), "present": 6, "explore": 3, "other": 2}
         (kind,) = dice.choices([*weights, "alone"], [*weights.values(), 6 * bool(self.seats)])
         if kind == "other":
-            kind = dice.choice(["repeat", "repeat", "repeat", "next", "join", "problem", "restart"])
+            kind = dice.choice(["repeat", "repeat", "repeat", "next", "join", "join twice", "problem", "restart"])
         match kind:
             case "vote":
                 self.play(who, shared, self.answer)
@@ -135,7 +147,7 @@ class RandomLecture:
                     self.seats.append((name, opened["seat"]))
             case "alone":
                 name, seat = dice.choice(self.seats[-3:])
-                action = dice.choice([self.answer] * 4 + [self.go_on] * 4 + [self.jump, self.rewind])
+                action = dice.choice([self.answer] * 4 + [self.go_on] * 4 + [self.jump, self.rewind, self.fork])
                 self.play(self.students[name], seat, action)
                 self.post(self.students[name], "return")
                 return f"{name} {action.__name__} in {seat['room'][:4]}"
@@ -144,7 +156,10 @@ class RandomLecture:
                 self.post(owner, "room", lesson=LESSON, scenario=scenario)
             case "join" if "Cy" not in self.students:
                 self.students["Cy"] = student(owner, "Cy")
-            case "problem":
+            case "join twice" if SECOND_NAME not in self.students:
+                self.students[SECOND_NAME] = student(owner, SECOND_NAME)
+                link(owner, self.students[SECOND_NAME], "Ada")
+            case "problem" if self.asked_only:
                 self.pose_problem()
             case "restart":
                 owner.served.stop()
@@ -162,7 +177,7 @@ class RandomLecture:
             response = self.dice.choice([right, wrong])(parts_of(self.keys[-1])[0], None)
             self.post(self.students[name], f"problems/{question}/answer", response=response)
         self.post(self.owner, "reveal", question=question)
-        for name in answering:
+        for name in {"Ada" if each == SECOND_NAME else each for each in answering}:
             who = self.students[name]
             self.solved[name] += who.ask("GET", f"{who.path}/problems/{question}")["verdict"]["correct"]
         self.problems += bool(answering)
@@ -191,7 +206,21 @@ class RandomLecture:
                 assert answers or not any(each["choice"] for each in row["counted"].values())
             (row,) = [each for each in whole["rows"] if each["name"] == name]
             worth = {each["id"]: each["worth"] for each in graded.get(whole["lesson"]["scenario"], ())}
-            self.check_phone(self.students[name].whole()["me"], row, worth, is_repeated=len(latest) <= len(rounds))
+            twins = [each for each in whole["rows"] if (name, each["name"]) == ("Ada", SECOND_NAME)]
+            is_repeated = len(latest) <= len(rounds) or bool(twins)
+            for each in (row, *twins):
+                assert each["counted"] == row["counted"]
+                self.check_phone(self.students[each["name"]].whole()["me"], each, worth, is_repeated=is_repeated)
+            if not is_repeated:
+                self.check_missed(row, whole)
+
+    def check_missed(self, row, whole):
+        """Check that no points follow for a question that a student hadn't answered when the class saw its outcome."""
+        for question in (each["question"] for each in whole["splits"] if each["came_true"] is not None):
+            if question not in row["answers"]:
+                self.missed.add((row["name"], question))
+            if (row["name"], question) in self.missed:
+                assert not row["counted"].get(question, {}).get("right"), (row["name"], question)
 
     def check_phone(self, me, row, worth, *, is_repeated):
         assert me["counted"] == row["counted"]

@@ -117,7 +117,7 @@ def test_a_dropped_student_is_told_and_cannot_take_the_place_of_a_namesake(serve
     term.owner.ask("PATCH", f"{term.path}/students/{wei.id}", {"dropped": True})
 
     welcome = wei.ask("GET", f"{term.path}/welcome")
-    assert (welcome["dropped"], welcome["names"]) == (True, [])
+    assert (welcome["dropped"], welcome["names"]) == (wei.id, [])
     for response in (
         wei.client.get(f"{term.path}/me"),
         wei.client.post(f"{term.path}/me", json={"identity": "Wei Wang"}),

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { claimCode, codeKey, disownCode, putCodeAway } from "../../static/js/page/code_owners.js";
-import { readText, writeText } from "../../static/js/page/storage.js";
+import { readJson, readText, writeText } from "../../static/js/page/storage.js";
 
 const [BOB, CARA] = [{ id: "b", name: "Bob" }, { id: "c", name: "Cara" }];
 const code = () => readText(codeKey());
@@ -52,6 +52,18 @@ withBob("a student who corrects their name keeps the code", null, () => {
   assert.equal(code(), "by Bob");
   putCodeAway();
   claimCode("course", BOB);
+  assert.equal(code(), null);
+});
+
+withBob("a student whose two entries are merged keeps the code of both, and a visitor gets neither", null, () => {
+  putCodeAway();
+  claimCode("course", CARA);
+  writeText(codeKey(), "by Bob as Cara");
+  for (const _ of [1, 2]) claimCode("course", BOB, [CARA.id]);
+  assert.equal(code(), "by Bob");
+  const [version, ...others] = readJson(`${codeKey()}.earlier`);
+  assert.deepEqual([version.code, others], ["by Bob as Cara", []]);
+  putCodeAway();
   assert.equal(code(), null);
 });
 

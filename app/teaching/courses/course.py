@@ -170,6 +170,8 @@ class Course(EventSourced):
         """Called when a user's link and cookies become invalid."""
         self.known_as: dict[str, set[Person]] = {}
         """By student, every version of their entry, and the names of the entries that were merged into it."""
+        self.former_ids: dict[str, list[str]] = {}
+        """By student, the IDs of those entries, under which a browser may have stored their code."""
         self.stored_logins: set[str] = set()
         """The staff members, present or removed, whose login or platform account is in a record."""
         self._staff_changes: dict[str, list[LoggedChange]] = {}
@@ -342,6 +344,7 @@ class Course(EventSourced):
                 self._close_request(record, "request_withdrawn")
             case StudentsMerged():
                 self.known_as[self._put(record.fields).id].add(Person(record.name))
+                self.former_ids.setdefault(record.student, []).extend(record.former_ids)
                 self._remember(record, "students_merged", before={"name": record.name})
             case StudentErased():
                 self._erase(record.student)
@@ -518,6 +521,7 @@ class Course(EventSourced):
         if self._accounts.get(student.account) is student:
             del self._accounts[student.account]
         del self.known_as[student.id]
+        self.former_ids.pop(student.id, None)
         self._is_roster_current = False
         self.history = [each for each in self.history if each.student != student.id]
         for change in self.history:

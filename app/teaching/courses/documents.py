@@ -138,6 +138,7 @@ class Documents:
             "shown_total": shown_total,
             "shown_possible": shown_possible,
             "may_release": may_release,
+            "former_ids": self._course.former_ids.get(student.id, []),
             "announced": [
                 _announcement(each, student)
                 for each in self._course.assignments.values()

@@ -244,8 +244,12 @@ class StudentMerger:
                 # The label of a namesake contains an identifier.
                 author = old.person.name if past.by == self.course.label(old) else past.by
                 yield replace(past, student=new.id, by=author).in_place_of(each)
-        fields = entry_fields(student)
-        yield record(StudentsMerged(student=new.id, fields=fields, name=old.person.name, effects=effects, by=by))
+        fields, former_ids = entry_fields(student), [old.id, *self.course.former_ids.get(old.id, ())]
+        yield record(
+            StudentsMerged(
+                student=new.id, fields=fields, name=old.person.name, former_ids=former_ids, effects=effects, by=by
+            )
+        )
 
 
 def _describe(person: Person) -> MergedEntry:

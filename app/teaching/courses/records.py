@@ -177,10 +177,11 @@ class RequestWithdrawn(ChangeOfStudent, kind="request_withdrawn"):
 
 
 class StudentsMerged(ChangeOfStudent, ScoresChange, kind="merged"):
-    """The entry called `name` was merged into this student's."""
+    """The entry called `name` was merged into this student's. `former_ids` are the IDs that it has had."""
 
     fields: Personal[StudentFields]
     name: Personal[str]
+    former_ids: Sequence[str] = optional(())
 
 
 class StudentErased(StudentRecord, kind="erased"):

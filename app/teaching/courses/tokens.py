@@ -19,10 +19,10 @@ def holder(course: Course, token: str, signer: Signer) -> Staff | Student | None
     return None if isinstance(person, Student) and person.dropped else person
 
 
-def has_dropped(course: Course, token: str, signer: Signer) -> bool:
-    """Return whether a token would be valid if its student were still in the course."""
+def dropped_holder(course: Course, token: str, signer: Signer) -> Student | None:
+    """Return the student whose token would be valid if they were still in the course."""
     person = _owner(course, token, signer)
-    return isinstance(person, Student) and person.dropped
+    return person if isinstance(person, Student) and person.dropped else None
 
 
 def _owner(course: Course, token: str, signer: Signer) -> Staff | Student | None:

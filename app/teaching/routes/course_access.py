@@ -54,15 +54,16 @@ class CourseAccess:
         user = signed_on_user(connection) if not course.is_implicit else None
         return (course.student_by_login(user) if user else None) or self._by_cookie(connection, course, Student)
 
-    def has_dropped(self, connection: HTTPConnection, course: Course) -> bool:
-        """Return whether the client is known only as a student who is no longer in the course."""
+    def dropped(self, connection: HTTPConnection, course: Course) -> Student | None:
+        """Return the requesting student, if the client is known only as one who is no longer in the course."""
         if self.student(connection, course) is not None:
-            return False
+            return None
         if user := plain(signed_on_user(connection) or ""):
-            people = (each.person for each in course.students.values() if each.dropped)
-            if any(user in (plain(each.login), plain(each.email)) for each in people):
-                return True
-        return tokens.has_dropped(course, read_cookie(connection, cookie_name(course, Student)), self._context.signer)
+            for each in course.students.values():
+                if each.dropped and user in (plain(each.person.login), plain(each.person.email)):
+                    return each
+        cookie = read_cookie(connection, cookie_name(course, Student))
+        return tokens.dropped_holder(course, cookie, self._context.signer)
 
     def staff(self, connection: HTTPConnection, course: Course) -> Staff | None:
         """Return the requesting staff member, or None. In a preview, even the instructor key is only a student."""
@@ -92,8 +93,10 @@ class CourseAccess:
     async def sign_in(self, course: Course, token: str) -> Staff | Student:
         """Return the person whose personal link has this token, and record that they have joined."""
         person = tokens.holder(course, token, self._context.signer)
-        if tokens.has_dropped(course, token, self._context.signer):
-            raise RequestError("not_on_roster", CourseErrors.dropped(), where="token", status=403)
+        if dropped := tokens.dropped_holder(course, token, self._context.signer):
+            # With their ID, the page finds the code that the student has left in the browser.
+            details = {"dropped": dropped.id}
+            raise RequestError("not_on_roster", CourseErrors.dropped(), where="token", status=403, details=details)
         if person is None:
             raise RequestError("bad_ticket", CourseErrors.link_not_valid(), where="token", status=403)
         if isinstance(person, Student):
@@ -253,7 +256,7 @@ class CourseAccess:
     async def _require_student(self, connection: HTTPConnection, course: Course) -> Student:
         student = self.student(connection, course)
         if student is None:
-            says = CourseErrors.dropped() if self.has_dropped(connection, course) else CourseErrors.identify_in_course()
+            says = CourseErrors.dropped() if self.dropped(connection, course) else CourseErrors.identify_in_course()
             legal = f"/courses/{course.id}/me"
             raise RequestError("identify_in_course", says, where="cookie", legal=legal, status=403)
         await enrolment.mark_joined(course, student)

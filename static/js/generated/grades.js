@@ -250,7 +250,8 @@
  *
  * `total` and `possible` cover the assignments that have a score or are missing. `shown_total` and `shown_possible`
  * are those that the student sees, without the scores that are withheld or in progress. A student's `grades` lack the
- * assignments that open later, which are `announced` instead.
+ * assignments that open later, which are `announced` instead. `former_ids` are those of the entries that were merged
+ * into the student's.
  * @typedef {object} StudentPage
  * @property {CourseSummary} course
  * @property {Student} student
@@ -260,6 +261,7 @@
  * @property {number} shown_total
  * @property {number} shown_possible
  * @property {boolean} may_release
+ * @property {string[]} former_ids
  * @property {Announcement[]} announced
  */
 

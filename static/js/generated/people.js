@@ -168,7 +168,7 @@
  *
  * `accepts` has the kinds of value that students enter. If that is only their name, `names` are the unclaimed ones.
  * With `sign_on`, only the proxy or a personal link identifies students, and `user` is the name that the proxy sent.
- * `dropped` is true if the client was signed in as a student who is no longer in the course.
+ * `dropped` is the `id` of the student as whom the client was signed in, if they are no longer in the course.
  * @typedef {object} Welcome
  * @property {string} id
  * @property {string} title
@@ -177,7 +177,7 @@
  * @property {("name"|"id"|"email"|"login")[]} accepts
  * @property {string[]} names
  * @property {string|null} you
- * @property {boolean} dropped
+ * @property {string|null} dropped
  * @property {boolean} is_staff
  * @property {boolean} sign_on
  * @property {string|null} user

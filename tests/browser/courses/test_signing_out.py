@@ -52,28 +52,52 @@ def test_signing_out_takes_reports_and_replays_off_the_screen(page, serve):  # n
         expect(tab).to_have_url(f"{term.served.http}/")
 
 
-@pytest.mark.parametrize("downloads", [False, True])
-def test_a_dropped_student_keeps_their_code_after_signing_out(page, watch, serve, downloads):  # noqa: F811
-    term = Term.create(serve(), asks="identifier")
-    ada = term.join("S1")
-    open_as(page, term, ada, "/me")
-    expect(page.get_by_text("You are Ada Lovelace.")).to_be_visible()
+def write_code(page, term, who):
+    open_as(page, term, who, "/me")
+    expect(page.get_by_text("You are Ada")).to_be_visible()
     page.evaluate("localStorage.setItem('orbital-raft.own-raft', '# by Ada')")
+
+
+def shown_copy(page):
+    return page.evaluate("JSON.parse(localStorage.getItem('orbital-raft.code-owners')).current")
+
+
+def open_personal_link(page, term, student_id):
+    page.goto(term.served.http + term.owner.ask("POST", f"{term.path}/students/{student_id}/link", {})["path"])
+
+
+@pytest.mark.parametrize("has_signed_out", [False, True])
+def test_a_dropped_student_downloads_their_code(page, watch, serve, has_signed_out):  # noqa: F811
+    term = Term.create(serve(), asks="identifier")
+    write_code(page, term, ada := term.join("S1"))
+    if has_signed_out:
+        sign_out(page)
+        expect(page.get_by_label("Your student ID")).to_be_visible()
     term.owner.ask("PATCH", f"{term.path}/students/{ada.id}", {"dropped": True})
-    page.reload()
-    if downloads:
-        with page.expect_download() as download:
-            page.get_by_role("button", name="Download my code").click()
-        assert download.value.path().read_text() == "# by Ada"
-    page.get_by_role("button", name="Sign out").click()
-    dialog = page.get_by_role("dialog")
-    expect(dialog).to_contain_text("will be hidden" if downloads else "stays visible")
-    expect(dialog).not_to_contain_text("personal link")
-    dialog.get_by_role("button", name="Sign out").click()
-    expect(page.get_by_label("Your student ID")).to_be_visible()
-    shown_copy = page.evaluate("JSON.parse(localStorage.getItem('orbital-raft.code-owners')).current")
-    assert shown_copy == (1 if downloads else 0)
+    if has_signed_out:
+        open_personal_link(page, term, ada.id)
+    else:
+        page.reload()
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Download my code").click()
+    assert download.value.path().read_text() == "# by Ada"
+    if not has_signed_out:
+        sign_out(page)
+        expect(page.get_by_label("Your student ID")).to_be_visible()
+    assert shown_copy(page) == 1
     ignore_refusals(watch)
+
+
+def test_a_student_who_is_merged_after_signing_out_gets_their_code_back(page, serve):  # noqa: F811
+    term = Term.create(serve(), self_enrol=True)
+    write_code(page, term, duplicate := term.join("Ada L", sure=True))
+    sign_out(page)
+    expect(page.get_by_label("Your name")).to_be_visible()
+    kept = term.rows()["Ada Lovelace"]["id"]
+    term.owner.ask("POST", f"{term.path}/students/{duplicate.id}/merge", {"into": kept})
+    open_personal_link(page, term, kept)
+    expect(page.get_by_text("You are Ada Lovelace.")).to_be_visible()
+    assert shown_copy(page) == 0
 
 
 def test_the_instructor_leaves_no_way_into_a_lecture(page, new_context, server, watch):

@@ -240,7 +240,8 @@ class StudentPage(TypedDict):
 
     `total` and `possible` cover the assignments that have a score or are missing. `shown_total` and `shown_possible`
     are those that the student sees, without the scores that are withheld or in progress. A student's `grades` lack the
-    assignments that open later, which are `announced` instead.
+    assignments that open later, which are `announced` instead. `former_ids` are those of the entries that were merged
+    into the student's.
     """
 
     course: CourseSummary
@@ -251,6 +252,7 @@ class StudentPage(TypedDict):
     shown_total: float
     shown_possible: float
     may_release: bool
+    former_ids: list[str]
     announced: list[Announcement]
 
 

@@ -184,7 +184,7 @@ class Welcome(TypedDict):
 
     `accepts` has the kinds of value that students enter. If that is only their name, `names` are the unclaimed ones.
     With `sign_on`, only the proxy or a personal link identifies students, and `user` is the name that the proxy sent.
-    `dropped` is true if the client was signed in as a student who is no longer in the course.
+    `dropped` is the `id` of the student as whom the client was signed in, if they are no longer in the course.
     """
 
     id: str
@@ -194,7 +194,7 @@ class Welcome(TypedDict):
     accepts: list[Literal["name", "id", "email", "login"]]
     names: list[str]
     you: str | None
-    dropped: bool
+    dropped: str | None
     is_staff: bool
     sign_on: bool
     user: str | None

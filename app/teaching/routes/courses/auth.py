@@ -38,9 +38,7 @@ class CourseAuth(Auth):
         course = self._registry.find(identity)
         student = self.courses.student(request, course)
         if student is None:
-            says = (
-                CourseErrors.dropped() if self.courses.has_dropped(request, course) else CourseErrors.not_identified()
-            )
+            says = CourseErrors.dropped() if self.courses.dropped(request, course) else CourseErrors.not_identified()
             raise RequestError("not_identified", says, where="cookie", legal="POST /api/courses/ID/me", status=401)
         return course, student
 

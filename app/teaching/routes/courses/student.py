@@ -42,7 +42,7 @@ def entry_router(context: Context) -> APIRouter:
         """Return what a visitor needs to identify themselves."""
         course = courses.find(identity)
         student = auth.courses.student(request, course)
-        accepts, dropped = course.accepts, auth.courses.has_dropped(request, course)
+        accepts, dropped = course.accepts, auth.courses.dropped(request, course)
         offers_names = accepts == ["name"] and not (
             student or dropped or course.platform or course.is_implicit or has_sign_on
         )
@@ -54,7 +54,7 @@ def entry_router(context: Context) -> APIRouter:
             "accepts": accepts,
             "names": sorted(offered_names(each for each in course.enrolled if not each.joined)) if offers_names else [],
             "you": _own_label(request, course, student) if student is not None else None,
-            "dropped": dropped,
+            "dropped": dropped.id if dropped is not None else None,
             "is_staff": auth.courses.staff(request, course) is not None,
             "sign_on": has_sign_on,
             "user": signed_on_user(request),
@@ -69,7 +69,7 @@ def entry_router(context: Context) -> APIRouter:
         course, user = courses.find(identity), signed_on_user(request)
         if (known := auth.courses.student(request, course)) is not None:
             return await _page(context, request, course, known)
-        if auth.courses.has_dropped(request, course):
+        if auth.courses.dropped(request, course):
             raise RequestError("not_on_roster", CourseErrors.dropped(), where="cookie", status=403)
         if course.is_implicit:
             raise RequestError("opens_elsewhere", CourseErrors.link_not_valid(), where="course", status=403)

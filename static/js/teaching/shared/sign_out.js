@@ -11,14 +11,13 @@ import { t } from "../../words/translate.js";
 import { showFormDialog } from "./dialog.js";
 import { muted } from "./templates.js";
 
-/** @param {boolean} keepsCode */
-async function signOut(keepsCode) {
+async function signOut() {
   // Each response deletes only a few cookies.
   for (let before = Infinity; before > 0;) {
     const { sign_ins } = await ask("DELETE", "/session");
     before = sign_ins < before ? sign_ins : 0;
   }
-  if (!keepsCode) putCodeAway();
+  putCodeAway();
   forgetAllAssigned();
   announceSignOut();
   clearAndReload();
@@ -27,9 +26,8 @@ async function signOut(keepsCode) {
 /**
  * Ask whether to sign out.
  * @param {string} wayBack how the user signs in again
- * @param {{keepsCode?: boolean}} [options] whether Your Raft goes on showing the user's code
  */
-export async function confirmSignOut(wayBack, { keepsCode = false } = {}) {
+export async function confirmSignOut(wayBack) {
   const { user } = await ask("GET", "/session").catch(() => ({}));
   const proxy = user && t("You stay signed in as {user} until you sign out of your university account.", { user });
   const text = [t("This signs you out of all your courses and lectures here."), wayBack, proxy].filter(Boolean);
@@ -38,7 +36,7 @@ export async function confirmSignOut(wayBack, { keepsCode = false } = {}) {
   showFormDialog(t("Sign out of this browser?"), {
     fields: () => muted(text.join(" ")),
     submit: t("Sign out"),
-    onSubmit: () => signOut(keepsCode),
+    onSubmit: signOut,
   });
 }
 

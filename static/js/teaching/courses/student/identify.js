@@ -6,15 +6,13 @@ import { html } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
 import { emptyPage, muted } from "../../shared/templates.js";
 import { api } from "../page.js";
-import { droppedPage } from "./dropped.js";
 import { identityForm } from "../../shared/identity_form.js";
 
 /**
  * @param {Welcome} welcome
  * @param {() => Promise<void>} onIdentified
  */
-export function identifyForm({ title, accepts, names, self_enrol, sign_on, user, platform, dropped }, onIdentified) {
-  if (dropped) return droppedPage(title, !user);
+export function identifyForm({ title, accepts, names, self_enrol, sign_on, user, platform }, onIdentified) {
   if (platform || (sign_on && !(user && self_enrol))) {
     return emptyPage(
       title,

@@ -18,6 +18,7 @@ import { dateFacts, gradeCard, isUnfinished } from "../grade_card.js";
 import { api, coursePath, drawPage, follow, main, poll, reporting, say, showError, signInFromLink } from "../page.js";
 import { emptyList, rowTitle } from "../templates.js";
 import { accountButtons, identityLine } from "./account.js";
+import { droppedPage } from "./dropped.js";
 import { handInProject } from "./hand_in.js";
 import { identifyForm } from "./identify.js";
 
@@ -138,7 +139,8 @@ function gradesPage(page) {
 async function showGrades() {
   const page = /** @type {StudentPage} */ (await api("GET", "/me"));
   setTimeZone(page.course.time_zone);
-  if (!page.course.preview_of && page.student.request?.kind !== "release") claimCode(page.course.id, page.student);
+  const isOwn = !page.course.preview_of && page.student.request?.kind !== "release";
+  if (isOwn) claimCode(page.course.id, page.student, page.former_ids);
   // The key removes one student's feedback when another's personal link is opened.
   drawPage(keyed(page.student.id, gradesPage(page)));
   poll(page.grades.some(({ status }) => status === "grading") ? showGrades : null);
@@ -156,9 +158,11 @@ async function enter() {
 async function start() {
   try {
     poll(null);
-    await signInFromLink("token");
+    const dropped = await signInFromLink("token").catch((error) => error.details?.dropped ?? Promise.reject(error));
     const welcome = /** @type {Welcome} */ (await api("GET", "/welcome"));
     document.title = `${welcome.title} | Orbital Raft`;
+    const droppedId = dropped ?? welcome.dropped;
+    if (droppedId) return drawPage(html`${welcome.is_staff && staffNotice()}${droppedPage(welcome, droppedId)}`);
     if (welcome.you !== null) return await enter();
     const form = identifyForm(welcome, () => enter().then(() => main.querySelector("h1")?.focus()));
     drawPage(html`${welcome.is_staff && staffNotice()}${form}`);

@@ -142,7 +142,7 @@ export class Working {
     setTimeZone(this.own.time_zone);
     noteAssigned(this.own);
     if (!open) {
-      return this.#show({ key: "uncounted", title: t("Work here doesn't count"), text: t("This homework is closed.") });
+      return this.#show({ key: "uncounted", title: t("This homework is closed"), text: t("Work here doesn't count.") });
     }
     const state = handed_in === null
       ? tc("working saved", "Your work is saved.")

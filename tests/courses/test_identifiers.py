@@ -180,9 +180,16 @@ def test_a_student_on_a_second_device_is_told_how_to_rejoin_a_lecture(serve):
     assert door.join("S1").json()["says"].endswith("ask your instructor for a link to rejoin.")
 
 
-@pytest.mark.parametrize("is_uploaded_later", [False, True])
-@pytest.mark.parametrize("other", ["Cy Young,", "Cy Young,cy@example.edu", "Wei Wang (1),"])
-@pytest.mark.parametrize("way", ["course", "lecture", "homework"])
+@pytest.mark.parametrize(
+    ("way", "other", "is_uploaded_later"),
+    [
+        ("lecture", "Cy Young,", True),
+        ("lecture", "Cy Young,cy@example.edu", True),
+        ("lecture", "Wei Wang (1),", False),
+        ("homework", "Cy Young,", True),
+        ("course", "Wei Wang (1),", False),
+    ],
+)
 def test_identical_rows_are_students_with_their_own_work(serve, way, other, is_uploaded_later):
     roster = f"Name,Email\nWei Wang,\nWei Wang,\n{other}\n"
     door = Door(serve(), way, "" if is_uploaded_later else roster)

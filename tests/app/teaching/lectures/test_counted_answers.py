@@ -3,7 +3,7 @@
 import pytest
 
 from app.teaching.lectures import registry
-from tests.app.classmates import QUESTION, act, ask_class, presenter, row_of, student, vote
+from tests.app.classmates import QUESTION, act, ask_class, presenter, row_of, set_weights, student, vote
 from tests.app.graded import parts_of, right, spy_on_keys, wrong
 from tests.app.teaching.lectures.test_points_agree import link, scores, show_outcome, verdict, visit
 from tests.app.watching import ask
@@ -59,7 +59,7 @@ def test_no_room_changes_after_the_end(serve):
     owner.ask("POST", f"{owner.path}/end", {})
     for each in (lead, line, ada.enter(seat)):
         assert act(each, "timeout S4").get("code") == "watching"
-    owner.ask("PUT", f"{owner.path}/weights", {"asked_only": 0})
+    set_weights(owner, owner.path, asked_only=0)
     assert points(owner) == {"Ada": 0, "Ben": 0}
 
 
@@ -76,7 +76,7 @@ def test_private_room_stops_playing_at_the_end(serve):
 @pytest.mark.parametrize("how", ["skip_question", "open_step"])
 def test_skipped_vote_earns_only_participation(serve, how, is_stored):
     owner = presenter(serve())
-    owner.ask("PUT", f"{owner.path}/weights", {"asked_only": 0, "participation": 10})
+    set_weights(owner, owner.path, asked_only=0, participation=10)
     ada, lead = student(owner, "Ada"), owner.enter()
     ask_class(lead)
     vote(ada.enter(), "stands")
@@ -91,7 +91,7 @@ def test_skipped_vote_earns_only_participation(serve, how, is_stored):
 
 def test_wrong_answer_on_an_abandoned_branch_is_the_first_answer(serve, is_stored):
     owner = presenter(serve())
-    owner.ask("PUT", f"{owner.path}/weights", {"asked_only": 0, "goals": 0})
+    set_weights(owner, owner.path, asked_only=0, goals=0)
     ada = student(owner, "Ada")
     ask_class(owner.enter())
 

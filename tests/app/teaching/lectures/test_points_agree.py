@@ -8,7 +8,18 @@ import pytest
 from app.common.errors import RequestError
 from app.learning.lessons.questions.number import Number
 from app.learning.lessons.questions.pick import Pick
-from tests.app.classmates import LESSON, QUESTION, SCENARIO, act, ask_class, presenter, row_of, student, vote
+from tests.app.classmates import (
+    LESSON,
+    QUESTION,
+    SCENARIO,
+    act,
+    ask_class,
+    presenter,
+    row_of,
+    set_weights,
+    student,
+    vote,
+)
 from tests.app.curious import Learner
 from tests.app.graded import parts_of, right, spy_on_keys, wrong
 from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
@@ -64,7 +75,7 @@ class RandomLecture:
         self.missed = set()
         self.asked_only = seed % 3 != 2
         if not self.asked_only:
-            self.owner.ask("PUT", f"{self.owner.path}/weights", {"asked_only": 0})
+            set_weights(self.owner, self.owner.path, asked_only=0)
 
     def post(self, who, path, **body):
         """Send a request that the lecture may refuse."""

@@ -95,7 +95,7 @@ async def _measure(app: ASGIApp, context: Context, count: int) -> list[FigureRow
     async def first_visit() -> None:
         await AsgiClient(app).request("GET", f"/courses/{course.id}/me")
         await AsgiClient(app).request("GET", f"{path}/welcome")
-        await AsgiClient(app).request("POST", f"{path}/me", {"identity": next(newcomers).label})
+        await AsgiClient(app).request("POST", f"{path}/me", {"identity": next(newcomers).person.id})
 
     async def later_visit() -> None:
         student = client(course.enrolled[0])
@@ -116,7 +116,7 @@ async def _measure(app: ASGIApp, context: Context, count: int) -> list[FigureRow
         ("the gradebook", 1_000, lambda: client(owner).request("GET", f"{path}/gradebook")),
         ("the course's overview", None, lambda: client(owner).request("GET", path)),
         ("an export for Canvas", None, lambda: client(owner).request("POST", f"{path}/export", export)),
-        ("a student's link, with picking their name", 50, first_visit),
+        ("a student's link, with entering their ID", 50, first_visit),
         ("a student's link, later", 50, later_visit),
         (
             "opening homework for the first time",

@@ -20,7 +20,7 @@ Before the slips, `tests/own_raft/sweep.py` crosses the planted faults with 73 d
 
 Two gaps are known. A mistake that only a backlog longer than a batch shows is missed with batches of hundreds of
 entries. A newer term that restarts a follower's timer fails only in `liveness`.
-docs/reference/performance.md has the measured figures.
+docs/contributors/testing.md has the measured figures.
 """
 
 from __future__ import annotations

@@ -69,7 +69,7 @@ def test_the_sizing_table_matches_the_compose_file():
 
 def test_the_sizing_table_follows_from_the_measured_memory():
     measured = (ROOT / "docs/reference/performance.md").read_text(encoding="utf-8")
-    steps, room_mb = re.search(r"memory of a room after ([\d,]+) steps \| \| (\d+) MB", measured).groups()
+    steps, room_mb = re.search(r"memory of a room after ([\d,]+) steps \| (\d+) MB", measured).groups()
     server_mb = re.search(r"The server itself needs (\d+) MB", measured)[1]
     for name, row in sizing_table().items():
         assert row["max_steps"] <= int(steps.replace(",", "")), name

@@ -82,6 +82,8 @@ def test_moving_to_the_next_scenario_keeps_all_work(
     expect(dashboard.row("Ben")).to_contain_text("alone")
     presenter = present(page)
     answer(amara, STANDS)
+    # An answer after the class has seen the outcome would earn nothing.
+    answer(ben, STANDS)
     close_vote(presenter)
     time_out_s4(presenter)
     expect(amara.lab.lesson.get_by_text("You were right")).to_be_attached()
@@ -113,8 +115,8 @@ def test_moving_to_the_next_scenario_keeps_all_work(
     ben.page.reload()
     ben.lab.ready()
     expect(ben.standing(f"The class is now at {NEXT}")).to_be_visible()
-    answer(ben, STANDS)
     time_out_s4(ben)
+    expect(ben.lab.lesson.get_by_text("You were right")).to_be_attached()
     ben.page.get_by_role("button", name="Return to class").click()
     expect(ben.standing("Following Dr. Okafor")).to_be_visible()
     ben.lab.ready()

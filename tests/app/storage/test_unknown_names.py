@@ -176,7 +176,9 @@ def check_merge(term):
     logs = [term.course.log._stream, *(each.log._stream for each in context.courses.sessions(term.course))]
     before = {stream: {each.kind for each in context.journal.read(stream) if LATER in each.data} for stream in logs}
     term.owner.ask("POST", f"{term.path}/students/{duplicate}/merge", {"into": kept})
-    assert duplicate not in repr(term.course.log.read())
+    # The random ID stays in one place, so that the student's browser can find the code that it has under that ID.
+    assert latest(term, "merged")["former_ids"] == [duplicate]
+    assert repr(term.course.log.read()).count(duplicate) == 1
     assert has_later_names(latest(term, "merged")["fields"])
     assert latest(term, "extended").items() >= {"student": kept, LATER: 1}.items()
     for stream, kinds in before.items():

@@ -309,10 +309,10 @@ def test_second_private_room_does_not_replace_a_counted_vote(serve):
     ask_class(owner.enter())
     first, second = ada.explore(), ada.explore(anew=True)
     vote(ada.enter(first), "asks")
-    show_outcome(owner)
-    assert scores(owner) == {"Ada": (0, 1)}
     line = ada.enter(second)
     vote(line, "stands")
+    show_outcome(owner)
+    assert scores(owner) == {"Ada": (0, 1)}
     act(line, "timeout S4")
     (member,) = owner.served.context.lectures.find(owner.course["class"]).state.students
     assert member.own.answers[QUESTION].right

@@ -10,7 +10,7 @@ EDITION: Final = 3
 """The edition of the rules for new runs. `raft_core.edition` has the earlier editions."""
 
 DEFAULT_LESSON_EDITION: Final = 2
-"""The edition of a lesson whose setup names none, as in all lessons up to release 0.11.0."""
+"""The edition of a lesson whose setup names none."""
 
 
 @dataclass(slots=True, frozen=True)

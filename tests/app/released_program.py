@@ -27,12 +27,6 @@ def _archive(*paths):
     return ZipFile(io.BytesIO(archive.stdout))
 
 
-def list_released_files(folder):
-    """Return the paths below a folder in the newest release."""
-    with _archive(folder) as files:
-        return files.namelist()
-
-
 def read_released_file(path):
     """Return the text of a file in the newest release."""
     with _archive(path) as files:

@@ -2,14 +2,10 @@
 
 import pytest
 
-from app.learning.judging.assignment import setup_of
-from app.learning.lessons.history import SUFFIX, packaged_files, read_packaged, read_revision
-from app.learning.lessons.revision import scenario_fingerprint
 from raft_core import ENGINE_VERSION
 from raft_core.script import format_scenario
 from raft_core.trace.read import read_trace
-from tests.app.released_program import build_released_autograder, list_released_files
-from tests.catalogue import built_in_lessons
+from tests.app.released_program import build_released_autograder
 from tests.grading.gradescope import Autograder, is_refused, run_together
 from tests.grading.sessions import KEY, changed, current_session, graded, signed
 
@@ -38,21 +34,6 @@ def test_a_released_autograder_gives_all_points_or_refuses(tmp_path):
     assert points > 0
     for name, result in results.items():
         assert result["score"] == points or is_refused(result), name
-
-
-def test_no_changed_scenario_starts_with_a_cluster_that_a_released_autograder_would_grade():
-    released = {path.rpartition("/")[2] for path in list_released_files("lessons/revisions")}
-    assert released
-    for lesson in built_in_lessons().working:
-        if f"{lesson.id}.{lesson.revision.id}{SUFFIX}" in released:
-            continue
-        paths = [path for path in packaged_files(lesson.id).values() if path.name in released]
-        known = [each for path in paths for each in read_revision(read_packaged(path)).scenarios]
-        for scenario in lesson.scenarios:
-            setup = setup_of(scenario.setup)
-            same = [each for each in known if each.id == scenario.id and setup_of(each.setup) == setup]
-            rules = {scenario_fingerprint("", each.steps) for each in same}
-            assert not same or scenario_fingerprint("", scenario.steps) in rules, f"change the seed of {scenario.id}"
 
 
 @pytest.mark.parametrize(

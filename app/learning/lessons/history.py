@@ -274,6 +274,14 @@ def packaged_files(lesson: str) -> Mapping[str, Path]:
     return packaged_index().get(lesson, {})
 
 
+def earlier_revision(name: str, revision: str) -> str:
+    """Return an earlier packaged revision in which LESSON/SCENARIO has the same rules and points, or ""."""
+    lesson, _, scenario = name.partition("/")
+    path = packaged_files(lesson).get(revision)
+    unchanged: Mapping[str, str] = read_packaged(path).get("unchanged_since", {}) if path is not None else {}
+    return unchanged.get(scenario, "")
+
+
 @cache
 def packaged_index() -> Mapping[str, Mapping[str, Path]]:
     """Return the files of all packaged revisions, by lesson and revision ID."""

@@ -16,7 +16,7 @@ from tests.app.students import Wanderer
 from tests.app.watching import ask
 from tests.grading.archives import grade
 from tests.grading.classes import attempt
-from tests.grading.gradescope import Autograder, is_refused, run_together
+from tests.grading.gradescope import Autograder, run_together
 from tests.grading.uploads import upload
 
 pytestmark = [pytest.mark.slow, pytest.mark.one_server(reason="plays in the server's rooms")]
@@ -145,8 +145,7 @@ def test_the_points_of_the_file_never_fall_and_all_graders_agree(served, seed, t
         (tmp_path / name).mkdir()
         autograders[name] = Autograder(tmp_path / name, package)
         (autograders[name].submission / file).write_bytes(content)
-    for name, result in run_together(autograders).items():
-        assert result["score"] == totals[name] or is_refused(result)
+    assert {name: result["score"] for name, result in run_together(autograders).items()} == totals
 
 
 @pytest.mark.usefixtures("replay_cache")

@@ -78,12 +78,12 @@ const drawTerms = (lab, terms, current) =>
 /**
  * Open a demonstration in a new room, and navigate to it. The current page must show the same verdict when its URL is
  * opened again.
- * @param {import("./types.js").Demonstration & {harm?: Harm, terms?: Caption[]}} demonstration
+ * @param {import("./types.js").Demonstration & {harm?: Harm, terms?: Caption[], edition?: number}} demonstration
  * @param {string} [home] where the lab's logo leads, if not to the catalogue
  * @param {string} [backSays] the label of the way back, if that leads to no problem
  */
-export async function showInLab({ title, caption, script, start, tab, harm, terms }, home, backSays) {
-  const { room, key } = await openRoom({ script });
+export async function showInLab({ title, caption, script, start, tab, harm, terms, edition }, home, backSays) {
+  const { room, key } = await openRoom({ script, edition });
   saveInTab(`demonstration.${room}`, { title, caption, tab, back: location.href, backSays, home, harm, terms });
   location.assign(at(`/lab?demonstration=${start}#${new URLSearchParams({ room, key })}`));
 }

@@ -2,6 +2,7 @@
 
 /** @import { CommonMistake, RoundSummary, RoundWork } from "../../../generated/understanding.js" */
 
+import { DEFAULT_LESSON_EDITION as edition } from "../../../raft/editions.js";
 import { classes, html, icon } from "../../../page/html.js";
 import { at } from "../../../page/base.js";
 import { button } from "../../../page/buttons.js";
@@ -58,7 +59,7 @@ function mistakeRow(round, { says, students, why, script }) {
   const watch = reporting(async () => {
     const { showInLab } = await import("../../../practice/show_me.js");
     await showInLab(
-      { title: round, caption: `${says} ${why}`, script: script ?? "", start: 0, tab: null },
+      { title: round, caption: `${says} ${why}`, script: script ?? "", start: 0, tab: null, edition },
       at("/"),
       t("Back"),
     );

@@ -1,4 +1,4 @@
-"""By default, students enter their identifier if the roster has one, and nobody lands in somebody else's work."""
+"""By default, students enter their identifier if the roster has one, and get only their own work."""
 
 import pytest
 

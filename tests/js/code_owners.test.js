@@ -1,4 +1,4 @@
-// Whose code Your Raft shows in a browser that several students use.
+// Students who share a browser each see their own code in Your Raft.
 
 import assert from "node:assert/strict";
 import { claimCode, codeKey, disownCode, putCodeAway } from "../../static/js/page/code_owners.js";

@@ -73,7 +73,7 @@ EARLIER: Final = {"74b33157": store_rosters, "88d0f181": try_a_rule}
 
 
 def run_earlier_releases(data_dir: Path, instructor_key: str) -> Json:
-    """Let each earlier release add its work to a data folder, and return the paths of that work."""
+    """Add work to a data folder with each earlier release, and return the paths of that work."""
     paths, package = dict[str, str](), Path(__file__).parent
     for release in EARLIER:
         with TemporaryDirectory() as checkout:

@@ -1,4 +1,4 @@
-"""Changes to assignments and to students' work. `by` is the name of whoever makes them; failures raise RequestError.
+"""Changes to assignments and to students' work. `by` is the author's name; failures raise RequestError.
 
 A change with a `request` is previewed, and its record keeps the old scores. A learning platform's changes are not
 previewed, because grading the class would delay a student's launch.

@@ -21,7 +21,7 @@ from app.teaching.courses.record_fields import (
 
 
 class ChangeRecord(TimedRecord):
-    """A record that the course's *Changes* lists, with the name of whoever made the change."""
+    """A record that the course's *Changes* lists, with its author's name."""
 
     by: OfStaff[str]
 

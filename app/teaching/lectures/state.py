@@ -530,7 +530,7 @@ class LectureState(SessionState):
             vote.is_void = vote.right is False and [vote.branch, vote.position] in (record.outdated or ())
             if vote.is_void:
                 vote.right = vote.feedback = None
-            # Whoever skips a question in a private room may still be waiting for its outcome there.
+            # A student who skips a question in a private room may still be waiting for its outcome there.
             vote.is_decided = not vote.is_void and (vote.choice is not None or not vote.alone)
             vote.marked = (record.marked or {}).get(vote.choice or "")
         poll.right_options = frozenset(part for choice in record.right or () for part in poll.parts(choice))

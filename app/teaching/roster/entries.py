@@ -73,7 +73,7 @@ class RosterEntry:
 
     @property
     def proof(self) -> Field | None:
-        """The kind of identifier in the label, which a student must enter to be told from their namesakes."""
+        """The kind of identifier in the label, which a student with a namesake must enter."""
         if self.label == self.person.name:
             return None
         return next((by for by in PROOFS if getattr(self.person, by)), None)
@@ -251,7 +251,7 @@ class Roster:
             raise RequestError("identifier_needed", RosterErrors.identifier_needed(), where="identity", status=409)
 
     def check_unlisted(self, typed: str) -> None:
-        """Raise RequestError if somebody who joins under this name would be matched with an entry."""
+        """Raise RequestError if a new member with this name would match an entry."""
         if self._index.people.match([called(typed)]) or _normalize(typed) in self._index.namesakes:
             raise RequestError("identifier_needed", RosterErrors.identifier_needed(), where="identity", status=409)
 

@@ -1,4 +1,4 @@
-// Whose code Your Raft shows. The browser keeps numbered copies, and each student of a course uses one of them.
+// The owners of Your Raft's code. The browser keeps numbered copies, and each student of a course uses one of them.
 // A visitor who is in no course gets the first copy that no student uses, and keeps it when they join one.
 
 import { t } from "../words/translate.js";

@@ -150,7 +150,7 @@ def test_rare_settings_appear_only_where_they_are_in_use(page, term):
     expect(staff.item("Week 3")).to_be_visible()
 
 
-def test_presenter_is_told_that_a_student_would_lose_their_grade(page, term):
+def test_presenter_is_warned_that_a_student_would_lose_their_grade(page, term):
     lecture, ada = term.assign("lecture"), term.join("Ada Lovelace")
     path = term.present(term.owner, lecture)
     ada.ask("POST", f"{term.mine(lecture)}/open", {})

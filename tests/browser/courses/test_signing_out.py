@@ -16,7 +16,7 @@ def ignore_refusals(watch):
     watch.errors[:] = [said for said in watch.errors if "401" not in said and "403" not in said]
 
 
-def test_a_dropped_student_is_told_and_signing_out_closes_their_homework(page, watch, serve):  # noqa: F811
+def test_a_dropped_student_sees_a_notice_and_signing_out_closes_their_homework(page, watch, serve):  # noqa: F811
     term = Term.create(serve(), asks="identifier")
     homework, ada = term.assign("homework"), term.join("S1")
     ada.ask("POST", f"{term.mine(homework)}/open", {})

@@ -1,4 +1,4 @@
-"""Which of a student's answers in a lecture earns points, if it is late, skipped or one of several."""
+"""The points for late, skipped and repeated answers in a lecture."""
 
 import pytest
 

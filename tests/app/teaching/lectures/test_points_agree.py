@@ -84,7 +84,7 @@ class RandomLecture:
         return reply.json() if reply.is_success else None
 
     def play(self, who, seat, action):
-        """Let `action` use a room, with random answers. The lecture may refuse it."""
+        """Run `action` in a room, with random answers. The lecture may refuse it."""
 
         async def attempt(learner):
             learner.choose = lambda question: None if who is self.owner else self.choose(learner, question)

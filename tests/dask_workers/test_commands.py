@@ -176,7 +176,9 @@ def test_each_task_checks_its_worker_again(cluster, tmp_path):
 def test_a_command_waits_only_a_while_for_a_worker_after_the_last_has_died(is_replaced, run, monkeypatch, tmp_path):
     command = ["explore", "--schedules", "55", "--steps", "5"]
     monkeypatch.setattr(dask_executor, "POLL_S", 0.02)
-    local = {"host": "127.0.0.1", "dashboard_address": None, "local_directory": str(tmp_path)}
+    # Even without a dashboard, a scheduler takes port 8787 unless it is given another.
+    any_port = {"dashboard": False, "dashboard_address": "127.0.0.1:0"}
+    local = {"host": "127.0.0.1", "scheduler_kwargs": any_port, "local_directory": str(tmp_path)}
     with LocalCluster(n_workers=1, threads_per_worker=1, processes=False, protocol="tcp", **local) as own:
         submit = dask_executor.DaskExecutor.submit
 

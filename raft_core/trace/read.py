@@ -180,9 +180,9 @@ def read_header(first_line: str) -> Header | None:
 
 def _whose(line: Line) -> Header:
     given_until = _optional(1, line, "given_until")
+    # In traces of 0.10.0 and 0.11.0, `revision` may name an earlier one with the same scenario.
     named, own = _revision(line, "revision"), _revision(line, "own_revision")
-    revision, earlier = (own, named) if own else (named, "")
-    return Header(line["lesson"], line["participant"], line["room"], line["created"], given_until, revision, earlier)
+    return Header(line["lesson"], line["participant"], line["room"], line["created"], given_until, own or named)
 
 
 def _revision(line: Line, field: str) -> str:

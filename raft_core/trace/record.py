@@ -35,8 +35,7 @@ class Header:
     """A trace's lesson, participant, room and creation time (seconds since 1970, or 0 if unknown).
 
     If the run continues another one, such as a class's, the steps up to `given_until` are not the participant's own.
-    `revision` identifies the lesson's rules at the time; traces of early versions have none. `earlier_revision` is one
-    in which the scenario had the same rules, for autograders that are older than `revision`.
+    `revision` identifies the lesson's rules at the time; traces of early versions have none.
     """
 
     lesson: str = ""
@@ -45,7 +44,6 @@ class Header:
     created: int = 0
     given_until: int | None = None
     revision: str = ""
-    earlier_revision: str = ""
 
 
 @dataclass(slots=True, frozen=True)
@@ -184,15 +182,8 @@ def header_line(header: Header, script: str, edition: int = EDITION) -> Line:
         "room": header.room,
         "created": header.created,
         **({"given_until": header.given_until} if header.given_until is not None else {}),
-        **_revision_fields(header),
+        **({"revision": header.revision} if header.revision else {}),
     }
-
-
-def _revision_fields(header: Header) -> Line:
-    # Released autograders read only `revision`, and have to guess the rules if they do not know it.
-    if header.earlier_revision:
-        return {"revision": header.earlier_revision, "own_revision": header.revision}
-    return {"revision": header.revision} if header.revision else {}
 
 
 def body_lines(steps: list[Step], records: list[Recorded], extras: Extras, checks: dict[int, str]) -> list[Line]:

@@ -53,8 +53,3 @@ def run_together(autograders: dict[str, Autograder]) -> dict[str, dict[str, Any]
     arguments = json.dumps([each.arguments for each in autograders.values()])
     subprocess.run([*PYTHON, "-c", GRADE_EACH, arguments], cwd=first.source, check=True)
     return {name: each.read_results() for name, each in autograders.items()}
-
-
-def is_refused(result: dict[str, Any]) -> bool:
-    """Return whether an autograder has graded nothing, and says that the lesson has changed."""
-    return result["score"] == 0 and "recorded with a different revision of the lesson" in result["output"]

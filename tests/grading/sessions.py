@@ -51,8 +51,15 @@ def session(
     created: int = HANDED_IN,
 ) -> str:
     """Return an unsigned trace of a scenario's solution."""
-    trial = play_detours(solve(the_scenario(lesson, scenario), choose), choose)
-    header = Header(f"{lesson}/{scenario}", participant, "room", created)
+    return record_solution(lesson, the_scenario(lesson, scenario), participant, choose, created)
+
+
+def record_solution(
+    lesson: str, scenario: Scenario, participant: str = "Ada", choose: Chooser = right, created: int = HANDED_IN
+) -> str:
+    """Return an unsigned trace of the solution to any version of a scenario."""
+    trial = play_detours(solve(scenario, choose), choose)
+    header = Header(f"{lesson}/{scenario.id}", participant, "room", created)
     return write_trace(trial.session, trial.branch, header, extras_of(trial))
 
 

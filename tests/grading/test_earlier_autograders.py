@@ -2,38 +2,44 @@
 
 import pytest
 
+from app.learning.judging.assignment import setup_of
+from app.learning.lessons.history import LessonHistory
 from raft_core import ENGINE_VERSION
-from raft_core.script import format_scenario
-from raft_core.trace.read import read_trace
 from tests.app.released_program import build_released_autograder
-from tests.grading.gradescope import Autograder, is_refused, run_together
-from tests.grading.sessions import KEY, changed, current_session, graded, signed
+from tests.catalogue import built_in_lessons
+from tests.grading.gradescope import Autograder, run_together
+from tests.grading.sessions import FIRST, KEY, LESSON, changed, current_session, graded, record_solution, signed
 
 UNKNOWN_REVISION = "0123456789ab"
+RELEASED_REVISION = "0ecc6e63bd22"
+"""The lesson's revision in 0.10.0 and 0.11.0."""
 
 
 @pytest.mark.slow
-def test_a_released_autograder_gives_all_points_or_refuses(tmp_path):
+def test_a_released_autograder_refuses_new_work_and_still_grades_stored_homework(tmp_path):
     (key := tmp_path / "signing.key").write_bytes(KEY)
     package = build_released_autograder(tmp_path / "release", "--key", key)
-    today = current_session("Ada")
-    other_cluster = format_scenario(read_trace(today).scenario).replace("seed=", "seed=1")
-    traces = {
-        "today": today,
-        "unchanged scenario": changed(today, "header", revision=UNKNOWN_REVISION),
-        "changed scenario": changed(today, "header", revision=UNKNOWN_REVISION, script=other_cluster),
-    }
+    scenario = LessonHistory(built_in_lessons).find(LESSON, RELEASED_REVISION).scenario(FIRST)
+    stored = changed(record_solution(LESSON, scenario), "header", revision=RELEASED_REVISION)
     autograders = {}
-    for name, trace in traces.items():
+    for name, trace in {"new": current_session("Ada"), "stored": stored}.items():
         (tmp_path / name).mkdir()
         autograders[name] = Autograder(tmp_path / name, package)
         (autograders[name].submission / "run.trace.jsonl").write_bytes(signed(trace))
     results = run_together(autograders)
-    assert is_refused(results.pop("changed scenario"))
-    points = graded(signed(today)).score
-    assert points > 0
-    for name, result in results.items():
-        assert result["score"] == points or is_refused(result), name
+    assert results["new"]["score"] == 0
+    assert "recorded with a different revision of the lesson" in results["new"]["output"]
+    assert results["stored"]["score"] == graded(signed(current_session("Ada"))).score > 0
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("lesson", built_in_lessons().working, ids=lambda lesson: lesson.id)
+def test_no_scenario_starts_with_a_cluster_for_which_an_autograder_up_to_0_11_would_guess_a_revision(lesson):
+    revisions = LessonHistory(built_in_lessons).revisions(lesson.id)
+    setups = [(each.id, setup_of(each.setup)) for revision in revisions for each in revision.scenarios]
+    released = {(name, setup) for name, setup in setups if setup.edition < 3}
+    assert released
+    assert [each.id for each in lesson.scenarios if (each.id, setup_of(each.setup)) in released] == []
 
 
 @pytest.mark.parametrize(

@@ -4,12 +4,11 @@ import json
 
 import pytest
 
-from app.lab.live.recording import header_of
 from app.learning.lessons import Catalogue, Lesson, load
 from app.learning.lessons.history import LessonHistory, packaged_files, packaged_folder, read_packaged, read_revision
 from app.learning.lessons.history import revision_document as document_of
 from raft_core.trace.read import read_header
-from raft_core.trace.record import header_line
+from raft_core.trace.record import Header, header_line
 from tests.catalogue import built_in_lessons
 from tests.lessons.edits import copy_course, replace_in
 from tests.lessons.samples import write_lesson
@@ -22,15 +21,6 @@ RELEASED = {
     "capstone": {"20130cffb126": (1,), "3d4476d0cfd1": (2,)},
 }
 """The revisions of the releases that stored no revision ID in saved work, with the editions that they recorded."""
-LAST_RELEASED = {
-    "first-steps": "bdb247c01769",
-    "why-consensus-is-hard": "eceb364f7b27",
-    "the-raft-algorithm": "0ecc6e63bd22",
-    "raft-in-practice": "7acfd15cd221",
-    "capstone": "17804aa2f627",
-    "invent-raft": "410bb3c85410",
-}
-"""The revisions of 0.10.0."""
 LESSON = "why-consensus-is-hard"
 GENERALS = "01-why-consensus-is-hard/03-two-generals"
 
@@ -38,16 +28,6 @@ GENERALS = "01-why-consensus-is-hard/03-two-generals"
 @pytest.mark.parametrize("lesson", built_in_lessons().working, ids=lambda lesson: lesson.id)
 def test_the_current_revision_is_packaged(lesson: Lesson) -> None:
     assert lesson.revision.id in packaged_files(lesson.id), "its rules have changed: run `python -m tools.revisions`"
-
-
-@pytest.mark.parametrize(("lesson", "revision"), LAST_RELEASED.items())
-def test_the_last_released_autograder_judges_new_work_by_the_current_rules(lesson: str, revision: str) -> None:
-    """It then gives full points for every perfect run, because the current grader does."""
-    now = built_in_lessons().lesson(lesson)
-    released = LessonHistory(built_in_lessons).find(lesson, revision)
-    assert released.rubric == now.rubric
-    for scenario in released.scenarios:
-        assert now.scenario(scenario.id).fingerprint == scenario.fingerprint, "change only its texts and views"
 
 
 @pytest.mark.slow
@@ -73,17 +53,10 @@ def test_a_link_to_any_earlier_step_opens_a_step(lesson: Lesson) -> None:
         assert list_steps(revision) - list_steps(lesson) == set(), "list it in removed_steps.txt"
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("lesson", built_in_lessons().working, ids=lambda lesson: lesson.id)
-def test_a_trace_names_an_earlier_revision_only_if_its_scenario_is_the_same_there(lesson: Lesson) -> None:
-    history = LessonHistory(lambda: Catalogue(()))
-    for scenario in lesson.scenarios:
-        header = header_of("room", f"{lesson.id}/{scenario.id}", revision=lesson.revision.id)
-        line = header_line(header, "", 2)
-        assert read_header(json.dumps(line)) == header
-        named = history.find(lesson.id, line["revision"])
-        assert {each.id: each.fingerprint for each in named.scenarios}[scenario.id] == scenario.fingerprint
-        assert named.rubric == lesson.rubric
+def test_a_released_trace_with_two_revisions_belongs_to_its_own() -> None:
+    line = header_line(Header(revision="0123456789ab"), "")
+    assert read_header(json.dumps(line)).revision == "0123456789ab"
+    assert read_header(json.dumps(line | {"own_revision": "ba9876543210"})).revision == "ba9876543210"
 
 
 @pytest.mark.slow
@@ -130,6 +103,26 @@ def test_an_earlier_revision_gets_the_current_texts_of_unchanged_scenarios(tmp_p
     earlier = LessonHistory(lambda: catalogue).find(LESSON, built_in_lessons().lesson(LESSON).revision.id)
     assert earlier.scenario("the-runbook").title == "Manual failover: the checklist"
     assert earlier.scenario("two-generals").setup == built_in_lessons().lesson(LESSON).scenario("two-generals").setup
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("lesson", built_in_lessons().working, ids=lambda lesson: lesson.id)
+def test_a_scenario_whose_rules_have_changed_keeps_its_last_texts_in_every_revision(lesson: Lesson) -> None:
+    texts = {}
+    for revision in LessonHistory(built_in_lessons).revisions(lesson.id):
+        for each in revision.translations["zh-CN"].scenarios:
+            texts.setdefault((each.id, each.fingerprint), []).append((each.steps, each.exercise))
+    document = max(
+        (
+            each
+            for each in map(read_packaged, packaged_files(lesson.id).values())
+            if each["revision"] != lesson.revision.id
+        ),
+        key=lambda each: len(each["earlier"]),
+    )
+    assert document["has_last_texts"], "run `python -m tools.revisions` before you change the rules"
+    for each in read_revision(document).translations["zh-CN"].scenarios:
+        assert all(found == (each.steps, each.exercise) for found in texts[each.id, each.fingerprint])
 
 
 @pytest.mark.slow

@@ -142,8 +142,8 @@ def test_a_late_snapshot_reply_of_a_returned_member_is_ignored():
     assert [leader.progress[3].match_index for leader in leaders] == [2, 0]
 
 
-def test_new_lessons_use_the_newest_edition():
-    setups = [Path("lessons/template/setup.raft").read_text(encoding="utf-8"), BLANK.setup]
+def test_built_in_lessons_and_new_ones_use_the_newest_edition():
+    setups = [*(path.read_text(encoding="utf-8") for path in Path("lessons").rglob("setup.raft")), BLANK.setup]
     assert {parse_for_lesson(each).scenario.edition for each in setups} == {EDITION}
     assert parse_for_lesson("cluster S1 S2 S3").scenario.edition == 2
 

@@ -8,7 +8,6 @@ from time import monotonic, time
 from typing import Final
 
 from app.common.security import Signer
-from app.learning.lessons.history import earlier_revision
 from raft_core.export.script import script_parts
 from raft_core.session import Session
 from raft_core.sim.timeline import Branch, Lineage
@@ -87,5 +86,4 @@ def header_of(
     room: str, lesson: str, participant: str = "", given_until: int | None = None, revision: str = ""
 ) -> Header:
     """Return a trace header with the current time."""
-    earlier = earlier_revision(lesson, revision)
-    return Header(lesson, participant, room, int(time()), given_until, revision, earlier)
+    return Header(lesson, participant, room, int(time()), given_until, revision)

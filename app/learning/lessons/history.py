@@ -65,7 +65,7 @@ class LessonHistory:
         self._catalogue = catalogue
         self._journal = journal
         self._stored: dict[str, Lesson | None] = {}
-        self._texts: dict[str, _CurrentTexts] = {}
+        self._texts: dict[str, _LaterTexts] = {}
         """By lesson ID. Every opened room needs an earlier revision with the current texts, so they are cached."""
 
     @property
@@ -87,7 +87,7 @@ class LessonHistory:
             return found
         texts = self._texts.get(lesson)
         if texts is None or texts.lesson is not current:
-            texts = self._texts[lesson] = _CurrentTexts(current)
+            texts = self._texts[lesson] = _LaterTexts(current)
         return texts.applied_to(found)
 
     def revisions(self, lesson: str, named: Collection[str] | None = None) -> list[Lesson]:
@@ -193,8 +193,8 @@ def _stream(lesson: str, revision: str) -> str:
     return f"{REVISION_STREAM.prefix}{lesson}:{revision}"
 
 
-class _CurrentTexts:
-    """Gives the texts of a current lesson to its earlier revisions, so that corrections reach work in progress."""
+class _LaterTexts:
+    """Gives the texts of a lesson to its earlier revisions, so that corrections reach work in progress."""
 
     def __init__(self, lesson: Lesson) -> None:
         self.lesson = lesson
@@ -202,7 +202,7 @@ class _CurrentTexts:
         self._revisions: dict[str, Lesson] = {}
 
     def applied_to(self, earlier: Lesson) -> Lesson:
-        """Return an earlier revision with the current version of each scenario whose rules have not changed."""
+        """Return an earlier revision with the later version of each scenario whose rules have not changed."""
         if earlier.revision.id not in self._revisions:
             languages = tuple(dict.fromkeys((*earlier.languages, *self.lesson.languages)))
             translations = {tag: self._update(earlier.translations.get(tag, earlier), tag) for tag in languages[1:]}
@@ -274,14 +274,6 @@ def packaged_files(lesson: str) -> Mapping[str, Path]:
     return packaged_index().get(lesson, {})
 
 
-def earlier_revision(name: str, revision: str) -> str:
-    """Return an earlier packaged revision in which LESSON/SCENARIO has the same rules and points, or ""."""
-    lesson, _, scenario = name.partition("/")
-    path = packaged_files(lesson).get(revision)
-    unchanged: Mapping[str, str] = read_packaged(path).get("unchanged_since", {}) if path is not None else {}
-    return unchanged.get(scenario, "")
-
-
 @cache
 def packaged_index() -> Mapping[str, Mapping[str, Path]]:
     """Return the files of all packaged revisions, by lesson and revision ID."""
@@ -300,4 +292,12 @@ def read_packaged(path: Path) -> Mapping[str, Any]:
 
 @cache
 def _packaged(path: Path) -> Lesson:
-    return read_revision(read_packaged(path))
+    """Parse a packaged revision. A scenario has the last texts that it had before its rules changed."""
+    lesson = read_revision(read_packaged(path))
+    # The newest is the current lesson, which the caller has.
+    *outdated, _ = sorted(packaged_files(lesson.id).values(), key=lambda each: len(read_packaged(each)["earlier"]))
+    for later in outdated:
+        document = read_packaged(later)
+        if document.get("has_last_texts") and lesson.revision.id in document["earlier"]:
+            return _LaterTexts(_packaged(later)).applied_to(lesson)
+    return lesson

@@ -10,7 +10,6 @@ import pytest
 from app.cli import main
 from tests.app.classmates import LESSON, SCENARIO, instructor, person
 from tests.app.homework import begin, enter, scores, set_homework, work
-from tests.app.released_program import build_released_autograder
 from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
 from tests.app.students import Wanderer
 from tests.app.watching import ask
@@ -139,11 +138,12 @@ def test_the_points_of_the_file_never_fall_and_all_graders_agree(served, seed, t
         "GET", f"{upload(teacher, files)}/grades?problems=0&{'&'.join(f'scenario={each}' for each in SCENARIOS)}"
     )
     assert ({each["name"]: each["points"] for each in on_page["students"]}, on_page["unused"]) == (totals, [])
-    package = build_released_autograder(tmp_path / "release", "--key", tmp_path / "data" / "signing.key")
+    package, key = tmp_path / "autograder.zip", tmp_path / "data" / "signing.key"
+    assert main(["grade-package", LESSON, f"--key={key}", "--problems=0", "--unsigned=0", f"--out={package}"]) == 0
     autograders = {}
     for (file, content), name in zip(files.items(), totals, strict=True):
         (tmp_path / name).mkdir()
-        autograders[name] = Autograder(tmp_path / name, package)
+        autograders[name] = Autograder(tmp_path / name, package.read_bytes())
         (autograders[name].submission / file).write_bytes(content)
     assert {name: result["score"] for name, result in run_together(autograders).items()} == totals
 

@@ -20,7 +20,7 @@ from app.local_cluster.disk import Disk
 from app.local_cluster.store import KeyValueStore, StoreFull, format_request
 from raft_core.ids import NOBODY, SERVER_NAMES
 from raft_core.machine import Result
-from raft_core.programs.answer import AnswerFormatError, ProgramAnswer, ReportedEntry, read_answer
+from raft_core.programs.answer import AnswerFormatError, ProgramAnswer, ReportedEntry, decode_answer, read_answer
 from raft_core.programs.moment import ProgramError
 
 ELECTION_TIMEOUT_US: Final = (500_000, 1_000_000)
@@ -130,7 +130,7 @@ class Host:
         try:
             text, remarks = self._program.ask(line + b"\n")
             self._log.write(remarks)
-            answer = read_answer(text.decode(errors="replace"))
+            answer = read_answer(decode_answer(text))
             if answer.error is not None:
                 raise ProgramError(f"it found something wrong with itself: {answer.error}")
         except (ProgramError, AnswerFormatError) as error:

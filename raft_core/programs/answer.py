@@ -95,6 +95,14 @@ def _json_of(line: str) -> object:
     return said if line[end:] == "\n" else json.loads(line)
 
 
+def decode_answer(line: bytes) -> str:
+    """Return the text of an answer. Raises NotJsonError."""
+    try:
+        return line.decode()
+    except UnicodeDecodeError as error:
+        raise NotJsonError(failures.NOT_UTF8(byte=f"{line[error.start]:02X}")) from None
+
+
 def read_answer(text: str) -> ProgramAnswer:
     """Parse and validate an answer. Raises AnswerFormatError."""
     try:

@@ -25,6 +25,7 @@ EXITED: Final = Text("it ended with {status} instead of answering. Its last outp
 RAISED: Final = Text("it raised {output}")
 UNREADABLE: Final = Text("it cannot be read: {output}")
 NOT_JSON: Final = Text("its answer is not JSON; print remarks to stderr, and nothing but answers to stdout")
+NOT_UTF8: Final = Text("its answer has the byte 0x{byte}, which is not UTF-8; write stdout as UTF-8")
 SEVERAL_LINES: Final = Text(
     "it printed more than one line for one input: {first} and {second}. Print other output to stderr"
 )

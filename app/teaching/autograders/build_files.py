@@ -46,7 +46,7 @@ def _lower_lock_version(path: Path) -> None:
         return
     # A later version may describe dependencies differently, so it is changed only if there are none.
     if not re.search(r"^source = .*%" if found[1] == "4" else r"^source = ", text, re.MULTILINE):
-        path.write_text(text.replace(found[0], "version = 3", 1), encoding="utf-8")
+        _write(path, text.replace(found[0], "version = 3", 1))
 
 
 def _restore_vendoring(folder: Path) -> None:
@@ -58,12 +58,12 @@ def _restore_vendoring(folder: Path) -> None:
         return
     if "[source." not in _read(config) + _read(config.with_suffix("")):
         config.parent.mkdir(exist_ok=True)
-        config.write_text(f"{_read(config)}\n{VENDOR_CONFIG}{_git_sources(_read(lock))}", encoding="utf-8")
+        _write(config, f"{_read(config)}\n{VENDOR_CONFIG}{_git_sources(_read(lock))}")
     # The checksums cover files that an upload leaves out, too.
     for path in checksums:
-        path.write_text('{"files":{}}', encoding="utf-8")
+        _write(path, '{"files":{}}')
     if text := _read(lock):
-        lock.write_text(re.sub(r"^checksum = .*\n", "", text, flags=re.MULTILINE), encoding="utf-8")
+        _write(lock, re.sub(r"^checksum = .*\n", "", text, flags=re.MULTILINE))
 
 
 def _git_sources(lock: str) -> str:
@@ -92,7 +92,7 @@ def _lower_go_version(path: Path, compiler: str) -> None:
         if int(wanted[1]) >= int(installed[1]):
             # Since Go 1.21, a dependency's `go 1.21.0` is newer than `go 1.21`.
             text = text.replace(wanted[0], f"go 1.{installed[1]}{'.0' if int(installed[1]) >= 21 else ''}", 1)
-        path.write_text(re.sub(r"^toolchain .*", "", text, flags=re.MULTILINE), encoding="utf-8")
+        _write(path, re.sub(r"^toolchain .*", "", text, flags=re.MULTILINE))
 
 
 def _remove_class_files(folder: Path) -> None:
@@ -109,4 +109,9 @@ def _is_plain(path: Path) -> bool:
 
 
 def _read(path: Path) -> str:
-    return path.read_text(encoding="utf-8", errors="replace") if path.is_file() and not path.is_symlink() else ""
+    return path.read_text("utf-8", "surrogateescape") if path.is_file() and not path.is_symlink() else ""
+
+
+def _write(path: Path, text: str) -> None:
+    """Write a file, with the bytes that `_read` could not decode unchanged."""
+    path.write_text(text, "utf-8", "surrogateescape")

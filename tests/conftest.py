@@ -19,7 +19,7 @@ from tests.servers import Postgres, not_installed
 from tools import browser
 from tools.packages import PROGRAMS
 
-pytest_plugins = ["tests.durations", "tests.early_failures", "tests.selection"]
+pytest_plugins = ["tests.durations", "tests.early_failures", "tests.selection", "tests.transcripts"]
 
 NO_CHROMIUM = "no Chromium that can be driven: name one with ORBITAL_CHROMIUM, or let `make test` get one"
 MAX_WORKERS = 8

@@ -382,7 +382,7 @@ def check_effect(claim, did):
 
 def check_decision(claim):
     """Take the step again under Raft's rules. It must be refused, or the server must decide or end up otherwise."""
-    assert claim.moment.instead.startswith("Raft would have ")
+    assert claim.moment.instead.key.startswith("instead.")
     assert claim.moment.instead.values["did"] != claim.values["did"]
     check_effect(claim, claim.values["did"])
     timeline, world = claim.session.timeline, claim.before.copy()

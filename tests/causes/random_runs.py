@@ -17,6 +17,11 @@ def play(script):
     return run_silently(parse(script)).session
 
 
+def judge(script):
+    session = play(script)
+    return Run.judge(session, session.main)
+
+
 def random_script(seed, rounds=6):
     random = Random(seed)  # noqa: S311
     lines = [f"cluster {' '.join(SERVERS)} seed={seed} timing=classroom {OPTIONS[seed % len(OPTIONS)]}", "run 6s"]

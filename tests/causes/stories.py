@@ -1,9 +1,17 @@
-"""A check that the answer about a harm names all that the harm needs."""
+"""The lines of an answer, and a check that the answer about a harm names all that the harm needs."""
 
 from raft_core.causes.other_run import OtherRun, list_gesture
 from raft_core.causes.reruns import Reruns
 from raft_core.causes.work import finish
 from raft_core.variant import find
+
+
+def lines_of(answer):
+    return [answer.question, answer.says, *filter(None, (line for m in answer.moments for line in (m.says, m.instead)))]
+
+
+def list_actions(answer):
+    return [moment.directive for moment in answer.moments if moment.directive]
 
 
 def prevents(run, harm, preparation):

@@ -5,35 +5,23 @@ from random import Random
 import pytest
 
 from raft_core.causes import effects
+from raft_core.causes.effect_texts import Effects
 from raft_core.causes.effects import explain_effects
-from raft_core.causes.run import Run
 from raft_core.causes.work import finish
 from raft_core.descriptions.table import tell
 from raft_core.diagnosis.reach import leaders_of
 from raft_core.ids import server_number
 from raft_core.machine import name_request
-from raft_core.phrase import Phrase
-from tests.causes.random_runs import play, random_script
+from tests.causes.random_runs import judge, random_script
+from tests.phrases import list_keys, list_parts, list_values
 
 LED = "cluster S1 S2 S3 S4 S5 seed=1 timing=classroom; timeout S1; run 3s; "
-
-
-def judge(script):
-    session = play(script)
-    return Run.judge(session, session.main)
 
 
 def ask(script, directive, *, looks_ahead=False):
     run = judge(LED + script)
     action = next(each for each in run.session.timeline.recorded(run.branch) if each.directive == directive)
     return finish(explain_effects(run, action.position, run.branch.last_position, looks_ahead=looks_ahead))
-
-
-def list_parts(says):
-    yield says
-    for value in says.values.values():
-        if isinstance(value, Phrase):
-            yield from list_parts(value)
 
 
 def check_fact(says, run):
@@ -86,29 +74,34 @@ def test_the_facts_hold_in_separate_runs(seed):
 
 
 @pytest.mark.parametrize(
-    ("script", "action", "says"),
+    ("script", "action", "key"),
     [
-        ("crash S2; crash S3; crash S4; run 1s", "crash S4", "With it, no write can commit"),
-        ("isolate S3; client c1 put x 1; run 5s; client c1 get x read=local to=S3", "isolate S3", "a stale value"),
-        ("pause S1; client c1 put x 1; run 9s; resume S1; run 9s", "pause S1", "With it, “write x = 1” takes"),
-        ("add S6 as=learner; run 3s", "add S6 as=learner", "with S6 not voting"),
-        ("cut S2-S3; run 9s", "cut S2-S3", "the run ends with the same leader"),
-        ("cut S5-S1; cut S5-S2; cut S5-S3; run 9s", "cut S5-S3", "Without it, S1 leads term 1"),
+        ("crash S2; crash S3; crash S4; run 1s", "crash S4", "effects.stuck"),
+        (
+            "isolate S3; client c1 put x 1; run 5s; client c1 get x read=local to=S3",
+            "isolate S3",
+            "harmsdone.stale_read",
+        ),
+        ("pause S1; client c1 put x 1; run 9s; resume S1; run 9s", "pause S1", "effects.took"),
+        ("add S6 as=learner; run 3s", "add S6 as=learner", "effects.voters_and_learners"),
+        ("cut S2-S3; run 9s", "cut S2-S3", "effects.none"),
+        ("cut S5-S1; cut S5-S2; cut S5-S3; run 9s", "cut S5-S3", "effects.without"),
     ],
 )
-def test_the_most_important_difference_is_named(script, action, says):
-    assert says in ask(script, action).says
+def test_the_most_important_difference_is_named(script, action, key, transcript):
+    transcript.add(says := ask(script, action).says)
+    assert key in list_keys(says)
 
 
-def test_a_look_ahead_says_so_and_has_no_moment_in_the_future():
+def test_a_look_ahead_says_so_and_has_no_moment_in_the_future(transcript):
     answer = ask("isolate S1", "isolate S1", looks_ahead=True)
-    assert answer.says.endswith("Both runs continue to 15s with no further actions.")
-    assert "Without it, S1 leads term 1" in answer.says
+    transcript.add(answer.says)
+    assert list_values(Effects.looked_ahead, "time", answer.says) == ["15s"]
     assert len(answer.moments) == 1
-    assert "the same leader" in ask("isolate S1", "isolate S1").says
+    assert Effects.none.key in list_keys(ask("isolate S1", "isolate S1").says)
 
 
 def test_a_long_run_is_compared_only_up_to_the_limit(monkeypatch):
     monkeypatch.setattr(effects, "MAX_STEPS", 20)
-    says = ask("crash S2; run 30s", "crash S2").says
-    assert 3 < float(says.rpartition("Both runs end at ")[2].removesuffix("s.")) < 6
+    (time,) = list_values(Effects.compared, "time", ask("crash S2; run 30s", "crash S2").says)
+    assert 3 < float(time.removesuffix("s")) < 6

@@ -11,7 +11,7 @@ from raft_core.causes.alternative import Counterfactual, describe_with_raft, pla
 from raft_core.causes.answer import find_answers
 from raft_core.causes.decision_texts import CHOICES as CHOICE_TEXTS
 from raft_core.causes.decision_texts import JUDGEMENTS, Purposes
-from raft_core.causes.harm_texts import HarmQuestions
+from raft_core.causes.harm_texts import HarmQuestions, Outcomes
 from raft_core.causes.history import find_event
 from raft_core.causes.model import Harm, Subject
 from raft_core.causes.other_run import OtherRun
@@ -26,17 +26,25 @@ from raft_core.trace.events import event_document
 from raft_core.variant import VARIANTS
 from raft_core.variant.choices import CHOICES
 from tests.causes.claims import check_moment
-from tests.causes.random_runs import broken_script, play
+from tests.causes.random_runs import broken_script, judge, play
 from tests.causes.sentences import check_alternative
+from tests.causes.stories import lines_of, list_actions
+from tests.phrases import list_keys, list_values
 
 CASES = Path(__file__).parents[1] / "cases" / "why"
 SCRIPTS = list_scripts()
 LED = "cluster S1 S2 S3 seed=1; timeout S1; run 200ms"
+WIPED = "crash S2; wipe S2; restart S2"
+LEASE = SCRIPTS["lease_ignores_drift"].read_text(encoding="utf-8")
+ASSUMPTIONS = {
+    "local_read": CASES / "snapshot-stale.raft",
+    "lost_disk": f"{LED}; isolate S3; client c1 put x 1; run 99ms; crash S1; {WIPED}; heal; run 2s",
+    "clock": LEASE.replace(" variant=lease_ignores_drift", "").replace("rate=0.55", "rate=0.3"),
+}
 
 
 def run_of(script):
-    session = play(script.read_text(encoding="utf-8") if isinstance(script, Path) else script)
-    return Run.judge(session, session.main)
+    return judge(script.read_text(encoding="utf-8") if isinstance(script, Path) else script)
 
 
 def ask(run, position=None, **more):
@@ -44,8 +52,8 @@ def ask(run, position=None, **more):
     return next(each for each in answers if isinstance(each.about, Harm))
 
 
-def lines_of(answer):
-    return [answer.question, answer.says, *filter(None, (line for m in answer.moments for line in (m.says, m.instead)))]
+def play_with(run, answer, change):
+    return finish(play_alternative(run, Subject(run.branch.last_position), answer, change))
 
 
 def names_the_decision(run, position):
@@ -70,103 +78,71 @@ def names_the_decision(run, position):
     return True
 
 
-def test_the_write_that_is_lost_without_the_election_restriction():
+def test_the_write_that_is_lost_without_the_election_restriction(transcript):
     run = run_of(SCRIPTS["votes_for_any_log"])
-    assert lines_of(ask(run)) == [
-        "Why was x = 1 lost?",
-        "S2 voted for S3, under the changed rule “Votes without comparing logs”.",
-        "S1 was timed out by hand.",
-        "S3 was cut off from all other servers.",
-        "c1 asked to write x = 1.",
-        "When S1 committed x = 1, that entry was on S1 and S2.",
-        "The network was healed.",
-        "S3 was timed out by hand.",
-        "S2 voted for S3.",
-        "Raft would have refused to vote for S3 (§5.4.1). S3's log ends at index 1, but S2's ends at index 2.",
-        "S3 was elected although it lacks x = 1.",
-        "c1 was told OK, and x = 1 is now missing on S2 and S3.",
-    ]
-    assert "S3 doesn't win term 2, and x = 1 is committed and is on S1 and S2." in describe_with_raft(run, ask(run))
+    answer = ask(run)
+    assert list_actions(answer) == ["timeout S1", "isolate S3", "client c1 put x 1 to=S1", "heal", "timeout S3"]
+    assert [moment.servers[0] for moment in answer.moments if moment.instead] == [2]
+    transcript.add(*lines_of(answer), describe_with_raft(run, answer))
 
 
-@pytest.mark.parametrize("event", ["62", "78", "90"])
-def test_figure_8_is_traced_to_the_first_commit_by_counting(capsys, event):
-    assert main(["run", str(SCRIPTS["counts_old_terms"]), "--why", event]) == 0
-    printed = capsys.readouterr().out
-    assert "S1 committed index 1, under the changed rule “Commits entries from earlier terms" in printed
-    assert "S5 had an entry from a later term (2) at index 1, so it could still win and replace x = 1." in printed
-    assert "The decision is event 62. Raft would have left index 1 uncommitted (§5.4.2)." in printed
-    assert "With Raft's rule, x = 1 is neither committed nor acknowledged" in printed
+def test_figure_8_is_traced_to_the_first_commit_by_counting(capsys, transcript):
+    run, outputs = run_of(SCRIPTS["counts_old_terms"]), []
+    for event in (62, 78, 90):
+        assert main(["run", str(SCRIPTS["counts_old_terms"]), "--why", str(event)]) == 0
+        outputs.append(capsys.readouterr().out.splitlines())
+        assert ask(run, event).decided_at == 62
+    # Each later harm repeats the answer, the decision's step with its entry at risk, and the run with Raft's rule.
+    for later in outputs[1:]:
+        assert {outputs[0][1], *outputs[0][-6:-3], *outputs[0][-2:]} <= set(later)
+    transcript.add(*outputs[0])
 
 
 def test_voters_that_make_the_same_mistake_are_named_together():
-    assert ask(run_of(CASES / "rule.raft")).says.startswith("S2, S4 and S5 voted for S3, under")
+    assert ask(run_of(CASES / "rule.raft")).says.values["server"] == "S2, S4 and S5"
 
 
 @pytest.mark.parametrize("variants", ["votes_for_any_log,waits_after_refusing", "votes_twice,votes_for_any_log"])
 def test_only_the_harmful_one_of_two_changed_rules_is_named(variants):
     script = SCRIPTS["votes_for_any_log"].read_text(encoding="utf-8").replace("votes_for_any_log", variants)
-    assert ask(run_of(script)).says.endswith("under the changed rule “Votes without comparing logs”.")
+    assert ask(run_of(script)).says.values["rules"] == f"“{VARIANTS['votes_for_any_log'].title}”"
 
 
-def test_a_stall_under_a_changed_rule_has_the_same_form():
+def test_a_stall_under_a_changed_rule_has_the_same_form(transcript):
     run = run_of(f"{LED}; set variant=waits_for_all; crash S3; client c1 put x 1; run 300ms")
     answer = ask(run, is_stall=True)
-    assert answer.says.startswith("S1 waited for 3 of 3 voters to agree")
-    assert "for only 2 of 3 voters to agree (§5.3)" in " ".join(lines_of(answer))
-    assert "S1 says OK to “write x = 1”." in describe_with_raft(run, answer)
-    assert "crash S3" in [moment.directive for moment in answer.moments]
+    assert "crash S3" in list_actions(answer)
+    transcript.add(*lines_of(answer), describe_with_raft(run, answer))
 
 
-@pytest.mark.parametrize(
-    ("script", "says"),
-    [
-        (CASES / "snapshot-stale.raft", "The client asked for a local read"),
-        (
-            f"{LED}; isolate S3; client c1 put x 1; run 99ms; crash S1; crash S2; wipe S2; restart S2; heal; run 2s",
-            "S2 lost its disk.",
-        ),
-        (
-            SCRIPTS["lease_ignores_drift"]
-            .read_text(encoding="utf-8")
-            .replace(" variant=lease_ignores_drift", "")
-            .replace("rate=0.55", "rate=0.3"),
-            "S1's clock ran at a different speed.",
-        ),
-    ],
-)
-def test_without_a_changed_rule_the_failed_assumption_is_named(script, says):
-    assert ask(run_of(script)).says.startswith(says)
+@pytest.mark.parametrize("cause", ASSUMPTIONS)
+def test_without_a_changed_rule_the_failed_assumption_is_named(cause, transcript):
+    transcript.add(says := ask(run_of(ASSUMPTIONS[cause])).says)
+    assert says.key == f"causes.{cause}"
 
 
-def test_rafts_rule_is_restored_at_the_first_of_a_series_of_decisions():
+def test_rafts_rule_is_restored_at_the_first_of_a_series_of_decisions(transcript):
     stalled = run_of(f"{LED}; set variant=waits_for_all; crash S3; client c1 put x 1; run 3s")
     assert stalled.world(ask(stalled, is_stall=True).decided_at).time_us < 300_000
     run = run_of(SCRIPTS["checks_index_only"])
-    assert "x = 2 is committed and is on S1, S2 and S3" in describe_with_raft(run, ask(run))
+    transcript.add(describe_with_raft(run, ask(run)))
 
 
-def test_a_leader_that_commits_alone_never_says_ok_with_rafts_rule():
-    run = run_of(
-        f"{LED}; set variant=commits_alone; client c1 put x 1; run 50ms; isolate S1; client c1 put x 2; run 2s"
-    )
-    answer = ask(run)
-    played = finish(
-        play_alternative(
-            run, Subject(run.branch.last_position), answer, Counterfactual(answer.decided_at, with_raft=True)
-        )
-    )
-    assert answer.says.startswith("S1 said OK when no other server had the write")
-    assert played.says.startswith("With Raft's rule, S1 never says OK, so c1 tries again, and S")
+def test_a_leader_that_commits_alone_never_says_ok_with_rafts_rule(transcript):
+    writes = "client c1 put x 1; run 50ms; isolate S1; client c1 put x 2; run 2s"
+    answer = ask(run := run_of(f"{LED}; set variant=commits_alone; {writes}"))
+    played = play_with(run, answer, Counterfactual(answer.decided_at, with_raft=True))
+    assert "outcomes.confirmed_elsewhere" in list_keys(played.says)
     assert played.run.checks.findings == []
     assert played.run.world(played.decision.position).time_us == run.world(answer.decided_at).time_us
+    transcript.add(answer.says, played.says)
 
 
 def test_the_other_run_of_an_impossible_read_ends_on_its_result():
     run = run_of(SCRIPTS["forgets_sessions"].read_text(encoding="utf-8") + "client c9 get x; run 20s")
     (finding,) = (each for each in run.checks.findings if each.property == "linearizability")
     for answer in (ask(run, finding.position), ask(run, finding.position, client="c9")):
-        assert describe_with_raft(run, answer) == "With Raft's rule, the read returns a."
+        assert list_values(Outcomes.returns, "value", describe_with_raft(run, answer)) == ["a"]
 
 
 def test_a_write_that_a_newer_leader_lacks_leads_to_the_decision_of_that_violation():
@@ -176,7 +152,7 @@ def test_a_write_that_a_newer_leader_lacks_leads_to_the_decision_of_that_violati
     steps = run.session.timeline.steps(run.branch)
     confirmed = next(step.position for step in steps if find_event(step, ClientCompleted))
     by_row, by_violation = ask(run, confirmed, client="c1"), ask(run, run.checks.findings[-1].position)
-    assert by_row.question == "Why was x = 2 lost?"
+    assert (by_row.question.key, by_row.question.values["entry"]) == ("questions.write_lost", "x = 2")
     assert (by_row.says, by_row.decided_at) == (by_violation.says, by_violation.decided_at)
 
 
@@ -184,8 +160,7 @@ def test_a_write_that_is_lost_in_the_other_run_too_is_called_lost():
     run = run_of(SCRIPTS["votes_for_any_log"])
     answer = ask(run)
     crash = next(each.position for each in run.branch.recorded.values() if each.directive == "crash S1")
-    says = finish(play_alternative(run, Subject(run.branch.last_position), answer, Counterfactual(crash))).says
-    assert "x = 1 is lost even though it was committed" in says
+    assert list_values(Outcomes.lost, "entry", play_with(run, answer, Counterfactual(crash)).says) == ["x = 1"]
 
 
 def test_the_earlier_violation_of_a_second_changed_rule_is_offered_too():
@@ -196,22 +171,10 @@ def test_the_earlier_violation_of_a_second_changed_rule_is_offered_too():
     assert VARIANTS["votes_twice"].title in second.says
 
 
-@pytest.mark.parametrize(
-    ("variant", "did", "instead"),
-    [
-        ("forgets_vote", "kept term 1, no vote and an empty log", "kept term 1, a vote for S1 and an empty log"),
-        ("calls_unknown_refused", "told the client that “write x = 1” had failed", "outcome of “write x = 1” unknown"),
-        (
-            "changes_many_at_once",
-            "to S1, S2, S3, S4 and S5 in one step",
-            "so that the old and new voters decide together (§6)",
-        ),
-    ],
-)
-def test_a_decision_and_rafts_differ_in_plain_words(variant, did, instead):
+@pytest.mark.parametrize("variant", ["forgets_vote", "calls_unknown_refused", "changes_many_at_once"])
+def test_a_decision_and_rafts_differ_in_plain_words(variant, transcript):
     answer = ask(run_of(SCRIPTS[variant]))
-    assert did in answer.says
-    assert instead in " ".join(lines_of(answer))
+    transcript.add(answer.says, *(moment.instead for moment in answer.moments if moment.instead))
 
 
 def test_an_entry_of_a_terms_second_leader_leads_back_to_its_request():
@@ -229,13 +192,14 @@ def test_the_run_with_rafts_rule_repeats_the_actions_after_the_harm():
 
 
 def test_the_violations_between_a_decision_and_its_harm_are_listed():
-    lines = lines_of(ask(run_of(SCRIPTS["saves_vote_separately"])))
-    assert {"S3 voted for both S1 and S5 in term 2.", "S1 and S5 both lead term 2."} <= set(lines)
+    run = run_of(SCRIPTS["saves_vote_separately"])
+    found = {finding.property: finding.says for finding in reversed(run.checks.findings)}
+    assert {found["one_vote_per_term"], found["election_safety"]} <= set(lines_of(ask(run)))
 
 
 def test_a_search_that_gives_up_says_that_it_cannot_tell(monkeypatch):
     monkeypatch.setattr("raft_core.causes.reruns.MIN_STEPS", -(10**6))
-    assert ask(run_of(CASES / "rule.raft")).says.startswith("The lab can't tell.")
+    assert ask(run_of(CASES / "rule.raft")).says.key == "causes.unknown"
 
 
 def test_every_property_and_every_rule_that_can_be_changed_has_its_sentences():
@@ -272,27 +236,28 @@ def test_every_demonstration_leads_to_its_changed_rule(kind):
                 assert VARIANTS[name].title in ask(run, position).says
 
 
-def test_a_second_rule_is_named_with_its_decision_if_the_harm_needs_both():
+def test_a_second_rule_is_named_with_its_decision_if_the_harm_needs_both(transcript):
     answer = ask(run_of(CASES / "two-changed-rules.raft"))
     assert all(VARIANTS[name].title in answer.says for name in ("forgets_vote", "counts_votes_twice"))
-    assert {"S2 voted for S1 in term 1.", "S2 crashed.", "S2 voted for S3 in term 1."} <= set(lines_of(answer))
+    assert "crash S2" in list_actions(answer)
     assert sum(bool(moment.instead) for moment in answer.moments) == 2
+    transcript.add(*lines_of(answer))
 
 
 @pytest.mark.parametrize(
-    ("variant", "named", "left_out"),
+    ("variant", "left_out"),
     [
-        ("lease_from_answer", "AppendEntriesReply from S3 to S1 was delayed by 5s.", "crashed"),
-        ("leaves_own_vote_free", "S1 and S2 both lead term 1.", "disk"),
-        ("compares_log_length_only", "c3 asked to write y = 1.", "crashed"),
-        ("keeps_truncated_configuration", "The leader was asked to remove S4.", "crashed"),
-        ("truncates_always", "A heartbeat from S1 to S2 was delayed by 2s.", "S2 and S3 let"),
+        ("lease_from_answer", "crash"),
+        ("leaves_own_vote_free", "disk"),
+        ("compares_log_length_only", "crash"),
+        ("keeps_truncated_configuration", "crash"),
+        ("truncates_always", "timeout S2"),
     ],
 )
-def test_the_steps_have_what_was_needed_and_not_what_made_no_difference(variant, named, left_out):
-    lines = lines_of(ask(run_of(SCRIPTS[variant])))
-    assert named in lines
-    assert left_out not in " ".join(lines)
+def test_the_steps_have_what_was_needed_and_not_what_made_no_difference(variant, left_out, transcript):
+    answer = ask(run_of(SCRIPTS[variant]))
+    assert left_out not in "; ".join(list_actions(answer))
+    transcript.add(*lines_of(answer))
 
 
 @pytest.mark.slow
@@ -307,15 +272,17 @@ def test_the_first_violation_of_an_untidy_run_leads_to_its_decision():
 def test_the_run_with_raft_names_the_server_that_answered_and_not_the_one_asked_last():
     played = derive_challenge(list_scripts()["misses_its_snapshot"]).play()
     run = Run.judge(played.session, played.branch)
-    assert describe_with_raft(run, ask(run)).startswith("With Raft's rule, S1 says OK to “write x = 1”.")
+    assert list_values(Outcomes.confirmed, "server", describe_with_raft(run, ask(run))) == ["S1"]
 
 
-def test_a_quorum_that_confirms_a_read_cites_the_section_on_reads():
+def test_a_quorum_that_confirms_a_read_cites_the_section_on_reads(transcript):
     run = run_of(
         "cluster S1 S2 S3 S4 variant=half_is_enough; timeout S1; run 100ms; partition S1 S2 | S3 S4; timeout S3; "
         "run 100ms; client c1 put x 1 to=S3; run 100ms; client c2 get x to=S1; run until c2.last = ok"
     )
-    assert "3 of 4 voters to agree (§8)" in " ".join(lines_of(ask(run)))
+    (instead,) = [moment.instead for moment in ask(run).moments if moment.instead]
+    assert "§8" in instead
+    transcript.add(instead)
 
 
 def test_a_leader_without_a_majority_is_not_called_one_of_two():

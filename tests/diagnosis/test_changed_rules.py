@@ -15,9 +15,9 @@ from raft_core.protocol.quorums import groups
 from raft_core.reaction import Reaction
 from raft_core.script import parse_directive
 from raft_core.script.run import run_silently
-from raft_core.script.stalls import format_diagnosis
 from raft_core.script.telling import ToldStep, told_briefly
-from tests.diagnosis.test_safe_cures import diagnose_end, follow, random_stall
+from tests.diagnosis.diagnoses import diagnose_end, name_removed
+from tests.diagnosis.test_safe_cures import follow, random_stall
 
 CLUSTERS_PER_CASE = 11
 RULES = (
@@ -38,11 +38,11 @@ RESTORED = Path(__file__).parents[1] / "scenarios" / "configuration_follows_rest
 
 
 @pytest.mark.parametrize(("edition", "cure"), [(3, "set variant=none"), (2, "set variant=none; crash S2; restart S2")])
-def test_a_server_that_ignores_its_latest_configuration_is_described_and_cured(edition, cure):
+def test_a_server_that_ignores_its_latest_configuration_is_described_and_cured(edition, cure, transcript):
     outcome = run(parse(RESTORED.read_text(encoding="utf-8").partition("set variant")[0], edition=edition))
-    assert "S2 has configuration S2 in its log (index 2), but still uses S1 and S2." in "\n".join(outcome.transcript)
+    transcript.add(*(line for line in outcome.transcript if "configuration" in line))
     diagnosis = diagnose_end(outcome.session)
-    assert "S1 was removed from the cluster. S2 counts votes from S1 and S2." in next(format_diagnosis(diagnosis))
+    assert {Stalls.removed("S1"), Stalls.counts_votes(server="S2", servers="S1 and S2")} <= set(diagnosis.summary)
     assert [(each.script, each.harm) for each in diagnosis.cures] == [(cure, None)]
 
 
@@ -120,7 +120,7 @@ def check_stall(seed):
     script = parse(text.replace(" seed=", f" variant={RULES[seed % len(RULES)]} seed=", 1))
     session = run_silently(script, check_transcript).session
     world, diagnosis = session.world(session.main), diagnose_end(session)
-    removed = " ".join(says for says in diagnosis.summary if "removed from the cluster" in says)
+    removed = name_removed(diagnosis)
     seen = Counter(sentences=sum(check_sentence(world, says, removed) for says in diagnosis.summary))
     if all(finding.property == "liveness" for finding in session.checks(session.main).findings):
         for cure in diagnosis.cures:

@@ -2,126 +2,110 @@
 
 from collections import Counter
 from itertools import combinations, permutations
-from pathlib import Path
 from random import Random
 
 import pytest
 
 from app.cli import main
 from raft_core import parse, run
-from raft_core.diagnosis.answer import diagnose
 from raft_core.diagnosis.harm import find_lost_writes
 from raft_core.diagnosis.reach import leaders_of
 from raft_core.diagnosis.removal import removed_servers
+from raft_core.diagnosis.texts import Attempts, Cures, Stalls
 from raft_core.diagnosis.timing import timing_of
 from raft_core.event import BecameLeader
 from raft_core.script import parse_directive
-from raft_core.script.run import run_silently
-from raft_core.script.stalls import format_diagnosis
 from raft_core.sim.intervention import InvokeClient, SetSetting
+from tests.causes.random_runs import play
 from tests.diagnosis.clusters import LED, THREE
+from tests.diagnosis.diagnoses import (
+    CASES,
+    diagnose_end,
+    diagnose_script,
+    find_sentences,
+    list_advice,
+    list_cures,
+    list_explanations,
+    name_removed,
+    read_case,
+)
+from tests.phrases import list_keys, list_values
 
-CASES = Path(__file__).parents[1] / "cases" / "stalls"
 CLUSTERS_PER_CASE = 20
 OWN_TIMEOUTS = "server S1 election_timeout=400ms..800ms; server S2 election_timeout=400ms..800ms"
 MISSED = f"{THREE}; timeout S1; run 500ms; crash S2; client c1 put x 1; run until c1.last = ok; crash S1; wipe S1"
+LONGER = "election_timeout=350ms..700ms"
 
 
-def play(script):
-    """Run a script without its transcript, and return the session."""
-    return run_silently(parse(script)).session
+def for_all(form):
+    return "; ".join(form.format(server) for server in ("S1", "S2", "S3"))
 
 
-def diagnose_end(session):
-    return diagnose(session, session.main, session.main.last_position)
+REPORTED = {
+    "second-voter-never-answers": ["heal S1-S2"],
+    "members-return-empty": ["restart S3"],
+    "all-disks-slow": ["disk S1 fsync=1ms..2ms; disk S2 fsync=1ms..2ms", "set election_timeout=1250ms..2500ms"],
+    "snapshot-loop": ["heal S1-S3", "set snapshot_trailing=200", "set snapshot_chunk=16"],
+}
+CAUSES = {
+    "wiped": (f"{MISSED}; crash S3; restart S1; run 2s", Stalls.wiped, ["restart S3"]),
+    "unsafe wait": (f"{MISSED}; pause S3; restart S1; restart S2", Cures.waiting_harms, ["resume S3; crash S1"]),
+    "no copy left": (f"{MISSED}; crash S3; wipe S3; restart S2; run 1s", Cures.loses, ["restart S1"]),
+    "own timeouts": (
+        f"{THREE} latency=100ms; {for_all('server {} election_timeout=20ms..30ms')}; run 1s",
+        Stalls.slow_messages,
+        [f"set {LONGER}; {for_all('timer {} ' + LONGER)}"],
+    ),
+    "slow link": (
+        f"{THREE}; {LED}; crash S1; link S2-S3 latency=250ms; run 2s",
+        Stalls.slow_messages,
+        ["heal S2-S3", "set election_timeout=800ms..1600ms"],
+    ),
+    "wiped follower": (
+        f"{THREE}; {LED}; crash S3; wipe S3; restart S3; run 1s",
+        Stalls.follower_wiped,
+        ["crash S1; restart S1"],
+    ),
+    "all wiped": (f"{THREE}; {LED}; {for_all('crash {0}; wipe {0}; restart {0}')}; run 1s", Cures.loses, ["force S1"]),
+    "blocking disks": (
+        f"{THREE} blocking_disk=on; {LED}; disk S2 hang; disk S3 hang; client c2 put k 2; run 100ms",
+        Attempts.disk_stopped,
+        ["disk S2 fsync=1ms..2ms"],
+    ),
+    "CheckQuorum": (
+        f"cluster S1 S2 check_quorum=on latency=100ms; {OWN_TIMEOUTS}; run 2s",
+        Stalls.strict_quorum,
+        [f"set {LONGER}; timer S1 {LONGER}; timer S2 {LONGER}"],
+    ),
+    "follower cut off": (f"{THREE} pre_vote=on; {LED}; cut S1-S3; run 1s", Stalls.follower_cut_off, ["heal S1-S3"]),
+}
+"""A script, the text that names its cause, and its cures."""
 
 
-@pytest.mark.parametrize(
-    ("name", "cause", "cures"),
-    [
-        ("second-voter-never-answers", "adds S2 and raises the majority from 1 to 2", ["heal S1-S2"]),
-        ("members-return-empty", "S1 lost its disk", ["restart S3"]),
-        (
-            "all-disks-slow",
-            "S3's disk can take 400ms",
-            ["disk S1 fsync=1ms..2ms; disk S2 fsync=1ms..2ms", "set election_timeout=1250ms..2500ms"],
-        ),
-        (
-            "snapshot-loop",
-            "S3 gets snapshot after snapshot",
-            ["heal S1-S3", "set snapshot_trailing=200", "set snapshot_chunk=16"],
-        ),
-    ],
-)
-def test_the_transcript_of_a_reported_stall_has_its_cause_and_cures(name, cause, cures):
-    transcript = run(parse((CASES / f"{name}.raft").read_text(encoding="utf-8"))).transcript
-    assert cause in "\n".join(transcript)
-    advice = [line.rpartition(" [")[2][:-1] for line in transcript if " Then " in line and line.endswith("]")]
-    assert advice == cures
+@pytest.mark.parametrize("name", REPORTED)
+def test_the_transcript_of_a_reported_stall_has_its_cause_and_cures(name, transcript):
+    lines = run(parse(read_case(name))).transcript
+    assert list_advice(lines) == REPORTED[name]
+    transcript.add(*list_explanations(lines))
 
 
 def test_restarting_the_wiped_server_would_lose_the_write():
-    session = play((CASES / "advice-followed.raft").read_text(encoding="utf-8"))
+    session = play(read_case("advice-followed"))
     assert len(find_lost_writes(session.world(session.main), session.checks(session.main))) == 1
 
 
-@pytest.mark.parametrize(
-    ("script", "says", "cures"),
-    [
-        (f"{MISSED}; crash S3; restart S1; run 2s", "S1 lost its disk", ["restart S3"]),
-        (
-            f"{MISSED}; pause S3; restart S1; restart S2",
-            "Waiting lets a write commit, but it isn't safe. Warning: this loses 1 acknowledged write: put x 1.",
-            ["resume S3; crash S1"],
-        ),
-        (
-            f"{MISSED}; crash S3; wipe S3; restart S2; run 1s",
-            "this loses 1 acknowledged write: put x 1.",
-            ["restart S1"],
-        ),
-        (
-            f"{THREE} latency=100ms; "
-            + "".join(f"server S{n} election_timeout=20ms..30ms; " for n in "123")
-            + "run 1s",
-            "can take 200ms, but an election timer can expire after 20ms",
-            [
-                "set election_timeout=350ms..700ms"
-                + "".join(f"; timer S{n} election_timeout=350ms..700ms" for n in "123")
-            ],
-        ),
-        (
-            f"{THREE}; {LED}; crash S1; link S2-S3 latency=250ms; run 2s",
-            "A request and its reply can take 500ms",
-            ["heal S2-S3", "set election_timeout=800ms..1600ms"],
-        ),
-        (f"{THREE}; {LED}; crash S3; wipe S3; restart S3; run 1s", "S3 has lost its disk", ["crash S1; restart S1"]),
-        (
-            f"{THREE}; {LED}; " + "".join(f"crash S{n}; wipe S{n}; restart S{n}; " for n in "123") + "run 1s",
-            "Warning: this loses 1 acknowledged write: put k 1.",
-            ["force S1"],
-        ),
-        (
-            f"{THREE} blocking_disk=on; {LED}; disk S2 hang; disk S3 hang; client c2 put k 2; run 100ms",
-            "S2 never received the request: S2's disk had stopped.",
-            ["disk S2 fsync=1ms..2ms"],
-        ),
-        (
-            f"cluster S1 S2 check_quorum=on latency=100ms; {OWN_TIMEOUTS}; run 2s",
-            "CheckQuorum lets a leader wait only 150ms",
-            ["; ".join(f"{verb} election_timeout=350ms..700ms" for verb in ("set", "timer S1", "timer S2"))],
-        ),
-        (f"{THREE} pre_vote=on; {LED}; cut S1-S3; run 1s", "S3 can't exchange messages with S1", ["heal S1-S3"]),
-    ],
-)
-def test_the_cure_fits_the_cause(script, says, cures):
-    diagnosis = diagnose_end(play(script))
-    assert says in "\n".join(format_diagnosis(diagnosis))
-    assert [cure.script for cure in diagnosis.cures] == cures
+@pytest.mark.parametrize("name", CAUSES)
+def test_the_cure_fits_the_cause(name, transcript):
+    script, cause, cures = CAUSES[name]
+    diagnosis = diagnose_script(script)
+    assert list_cures(diagnosis) == cures
+    transcript.add(*find_sentences(diagnosis, cause))
 
 
-def test_a_lease_that_never_runs_down_is_pointed_out(capsys):
+def test_a_lease_that_never_runs_down_is_pointed_out(capsys, transcript):
     main(["import", str(CASES / "lease-never-expires.log")])
-    assert "2 has 50 ticks left every time" in capsys.readouterr().out
+    transcript.add(*(line for line in capsys.readouterr().out.splitlines() if " 50 " in line and ">" not in line))
+    assert transcript.lines
 
 
 def test_long_timeouts_of_their_own_do_not_stall_a_cluster():
@@ -210,9 +194,9 @@ def check_stall(seed):
         assert any(not any(elected[start : start + 10]) for start in range(21)), (script, cure.says)
     removed = removed_servers(session.world(session.main)) if diagnosis.is_stalled or diagnosis.is_disrupted else []
     for server in removed:
-        assert any(f"S{server}" in each and "removed from the cluster" in each for each in diagnosis.summary), script
-        assert f"S{server} lost its disk" not in " ".join(diagnosis.summary), script
-    if "an election timer can expire" in " ".join(diagnosis.summary):
+        assert f"S{server}" in name_removed(diagnosis), script
+        assert f"S{server}" not in list_values(Stalls.wiped, "server", *diagnosis.summary), script
+    if {Stalls.slow_messages.key, Stalls.slow_disk.key, Stalls.rare_heartbeats.key} & {*list_keys(*diagnosis.summary)}:
         assert any("election_timeout" in cure.script for cure in diagnosis.cures), script
     is_forced = any("force" in cure.script for cure in diagnosis.cures)
     if is_forced:
@@ -239,12 +223,12 @@ def test_advice_without_a_warning_is_safe_and_force_is_the_last_resort(first):
 @pytest.mark.slow
 @pytest.mark.parametrize(("seed", "restart"), [(2817, "restart S2"), (467, "restart S1"), (698, "restart S6")])
 def test_a_restart_is_no_cure_if_a_leader_then_lasts_only_with_some_seeds(seed, restart):
-    cures = diagnose_end(play(random_stall(seed))).cures
+    cures = diagnose_script(random_stall(seed)).cures
     assert cures
     assert restart not in [cure.script for cure in cures]
 
 
 @pytest.mark.slow
 def test_a_cure_outlasts_a_removed_server_whose_disk_delays_its_requests():
-    cures = diagnose_end(play(random_stall(1049))).cures
+    cures = diagnose_script(random_stall(1049)).cures
     assert cures[0].script == "crash S1; crash S2; crash S5"

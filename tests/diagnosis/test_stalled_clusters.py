@@ -6,69 +6,67 @@ import pytest
 
 from app.learning.lessons.conditions import predicate
 from raft_core import parse, run
-from raft_core.diagnosis.answer import diagnose
+from raft_core.diagnosis.texts import Attempts, Cures, Stalls, cite
 from raft_core.explore.demonstration import list_scripts
 from raft_core.script import View
 from raft_core.script.stalls import format_diagnosis
 from tests.diagnosis.clusters import FIVE, LED, STALLS, THREE
+from tests.diagnosis.diagnoses import (
+    diagnose_script,
+    find_sentences,
+    list_cures,
+    list_explanations,
+)
 
 REPORTS = sorted((Path(__file__).parents[1] / "cases" / "elections").glob("*.raft"))
 EXPECTED = {
-    "bridge": ("S2 refused (dissertation §9.6). S2 has heard from a leader", ["heal S1-S3", "set check_quorum=on"]),
-    "majority down": ("S4 never received the request: S4 was paused.", ["restart S1"]),
-    "log behind": ("S3 could win, but its timer hasn't expired.", ["timeout S3"]),
-    "split votes": ("S1 refused (§5.2). S1 has voted for S1", ["set election_timeout=200ms..400ms"]),
-    "slow network": ("A request and its reply can take 800ms", ["set election_timeout=1250ms..2500ms"]),
-    "deaf leader": (
-        "S1 got no reply: the return link was cut.",
-        ["heal S1-S2", "set check_quorum=on; set pre_vote=on"],
-    ),
-    "disks": ("S2's disk had stopped.", ["disk S2 fsync=1ms..2ms"]),
-    "joint": ("1 of the new voters (2 needed) and 3 of the old", ["restart S4; set pre_vote=on"]),
-    "variant": ("The logs are equal, and S2 requires a newer one.", ["set variant=none"]),
-    "hub is behind": ("S3 can't win: S2, S4 and S5 would refuse.", ["restart S1"]),
-    "leader's disk": ("S1 was still waiting for its own disk.", ["disk S1 fsync=1ms..2ms"]),
-    "wiped": ("S2 refused (§5.3). S2 has no entry 2.", ["crash S1; restart S1"]),
-    "leader crashed": ("Wait. Then S2 can commit", [""]),
-    "slow disks": ("S1 agreed, but too late", ["disk S2 fsync=1ms..2ms", "set election_timeout=1250ms..2500ms"]),
-    "held": ("S2 never received the request: the message was dropped by hand.", ["set network=auto"]),
-    "loss": ("the network lost the message", ["set loss=0%"]),
+    "bridge": (Attempts.refused, ["heal S1-S3", "set check_quorum=on"]),
+    "majority down": (Attempts.paused, ["restart S1"]),
+    "log behind": (Stalls.waits, ["timeout S3"]),
+    "split votes": (Attempts.refused, ["set election_timeout=200ms..400ms"]),
+    "slow network": (Stalls.slow_messages, ["set election_timeout=1250ms..2500ms"]),
+    "deaf leader": (Attempts.cut_back, ["heal S1-S2", "set check_quorum=on; set pre_vote=on"]),
+    "disks": (Attempts.disk_stopped, ["disk S2 fsync=1ms..2ms"]),
+    "joint": (Stalls.joint_count, ["restart S4; set pre_vote=on"]),
+    "variant": (Attempts.refused, ["set variant=none"]),
+    "hub is behind": (Stalls.is_refused, ["restart S1"]),
+    "leader's disk": (Attempts.own_disk, ["disk S1 fsync=1ms..2ms"]),
+    "wiped": (Attempts.refused, ["crash S1; restart S1"]),
+    "leader crashed": (Cures.wait, [""]),
+    "slow disks": (Attempts.not_counted, ["disk S2 fsync=1ms..2ms", "set election_timeout=1250ms..2500ms"]),
+    "held": (Attempts.dropped, ["set network=auto"]),
+    "loss": (Attempts.lost, ["set loss=0%"]),
 }
-
-
-def diagnose_end(script):
-    outcome = run(parse(script))
-    return diagnose(outcome.session, outcome.branch, outcome.branch.last_position)
 
 
 @pytest.mark.parametrize("name", STALLS)
 @pytest.mark.slow
-def test_cause_and_cures_are_named(name):
-    diagnosis, (cause, scripts) = diagnose_end(STALLS[name]), EXPECTED[name]
-    assert cause in "\n".join(format_diagnosis(diagnosis))
-    assert [cure.script for cure in diagnosis.cures] == scripts
+def test_cause_and_cures_are_named(name, transcript):
+    diagnosis, (cause, scripts) = diagnose_script(STALLS[name]), EXPECTED[name]
+    transcript.add(*find_sentences(diagnosis, cause))
+    assert list_cures(diagnosis) == scripts
     for script in scripts:
         assert run(parse(f"{STALLS[name]}\n{script}\nclient c9 put z 1; run until c9.last = ok")).passed
 
 
 def test_a_cure_has_no_needless_repair():
-    [cure] = diagnose_end(f"{FIVE}; partition S1 | S2 | S3 | S4 | S5; crash S1; crash S5; run 1s").cures
+    [cure] = diagnose_script(f"{FIVE}; partition S1 | S2 | S3 | S4 | S5; crash S1; crash S5; run 1s").cures
     assert cure.script == "heal S2-S3; heal S2-S4"
 
 
 def test_the_refusals_are_shown_if_nobody_can_win():
-    attempt = diagnose_end(STALLS["hub is behind"]).attempts[-1]
+    attempt = diagnose_script(STALLS["hub is behind"]).attempts[-1]
     assert (attempt.server, [each.result for each in attempt.responses].count("refused")) == (3, 3)
 
 
 def test_a_leader_with_a_majority_is_not_stalled():
-    assert not diagnose_end(f"{THREE}; {LED}; crash S3; run 1s").is_stalled
+    assert not diagnose_script(f"{THREE}; {LED}; crash S3; run 1s").is_stalled
 
 
 @pytest.mark.slow
 def test_a_stall_that_a_variant_causes_has_a_cure():
     paths = [path for path in list_scripts().values() if path.parent.name == "no_answer"]
-    found = {path.stem: diagnose_end(path.read_text(encoding="utf-8")) for path in paths}
+    found = {path.stem: diagnose_script(path.read_text(encoding="utf-8")) for path in paths}
     # That variant stops only a read.
     assert [name for name, diagnosis in found.items() if not diagnosis.cures] == ["forgets_waiting_reads"]
 
@@ -84,19 +82,18 @@ def test_a_stall_that_a_variant_causes_has_a_cure():
     ],
 )
 def test_a_transcript_explains_each_stall_once(script, count):
-    assert sum("Why is there no progress?" in line for line in run(parse(script)).transcript) == count
+    assert len(list_explanations(run(parse(script)).transcript)) == count
 
 
 @pytest.mark.parametrize(
-    ("script", "says"),
-    [
-        (f"{LED}; timeout S3", "S1 would not vote for S3 in term 2: S1 is the leader (diss. 9.6)."),
-        (f"{LED}; timeout S3", "S2 would not vote for S3 in term 2: it heard from its leader"),
-        ("server S2 term=1 log=1; server S3 term=1; timeout S3", "older than S2's (term 1, index 1) (5.4.1)."),
-    ],
+    ("script", "section"),
+    [(f"{LED}; timeout S3", "9.6"), ("server S2 term=1 log=1; server S3 term=1; timeout S3", "5.4.1")],
+    ids=["leader", "log"],
 )
-def test_a_transcript_says_why_a_pre_vote_is_refused(script, says):
-    assert says in "\n".join(run(parse(f"{THREE} pre_vote=on; {script}; run 50ms")).transcript)
+def test_a_transcript_says_why_a_pre_vote_is_refused(script, section, transcript):
+    lines = run(parse(f"{THREE} pre_vote=on; {script}; run 50ms")).transcript
+    transcript.add(*(line for line in lines if f"{section})" in line))
+    assert transcript.lines
 
 
 @pytest.mark.parametrize(
@@ -144,24 +141,20 @@ def test_a_reported_bug_passes_with_correct_raft_and_fails_with_its_variant(path
     if variant := variants.get(path.stem):
         assert not run(parse(script.replace(" seed=", f" variant={variant} seed="))).passed
     else:
-        assert sum("S2 refused (dissertation §9.6)" in line for line in outcome.transcript) == 1
+        assert (
+            sum(Attempts.refused(servers="S2", citation=cite("diss. 9.6")) in line for line in outcome.transcript) == 1
+        )
 
 
-def test_a_missing_majority_is_explained_once():
+def test_a_missing_majority_is_explained_once(transcript):
     script = "cluster S1 S2 S3 S4 S5 S6 S7 S8 seed=1; crash S1; crash S2; crash S3; crash S4; run 1s"
-    lines = [line.strip() for line in format_diagnosis(diagnose_end(script))]
-    assert lines[0].endswith("Too few voters are working: 4 of 8, with 5 needed. S1, S2, S3 and S4 are down.")
-    assert [line for line in lines[1:] if "down" in line] == [
-        "S1, S2, S3 and S4 never received the request: they were down."
-    ]
-    assert "Who can be elected?" not in lines
+    diagnosis = diagnose_script(script)
+    assert (len(diagnosis.attempts), list(diagnosis.chances)) == (1, [])
+    transcript.add(*format_diagnosis(diagnosis))
 
 
-def test_servers_with_the_same_chances_share_a_sentence():
-    diagnosis = diagnose_end(f"{FIVE}; partition S1 S2 | S3 S4 | S5; run 1s")
+def test_servers_with_the_same_chances_share_a_sentence(transcript):
+    diagnosis = diagnose_script(f"{FIVE}; partition S1 S2 | S3 S4 | S5; run 1s")
     assert [chance.server for chance in diagnosis.chances] == [1, 2, 3, 4, 5]
-    lines = [line.strip() for line in format_diagnosis(diagnosis)]
-    assert lines[lines.index("Who can be elected?") + 1 :][:2] == [
-        "S1, S2, S3 and S4 can't reach enough voters, so each would get only 2 of the 3 needed.",
-        "S5 can't exchange messages with any other working server.",
-    ]
+    assert [chance.says.key for chance in diagnosis.chances] == [*[Stalls.all_reach_too_few.key] * 4, Stalls.alone.key]
+    transcript.add(*format_diagnosis(diagnosis))

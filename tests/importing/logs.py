@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import gzip
 import json
+import re
+from base64 import b64decode
 from typing import Any
 
-from raft_core.check import Finding
 from raft_core.observe.observed import Observed
 from raft_core.observe.read import read_log
+from raft_core.observe.verdict import judged
 
 Line = dict[str, Any]
 CLUSTER: Line = {"cluster": ["n1", "n2", "n3"]}
@@ -77,18 +80,22 @@ GOOD: tuple[Line, ...] = (
 
 def observed(*lines: Line) -> Observed:
     """Build a log from `lines` and replay it to its end."""
-    run = Observed(read_log(text_of(*lines)))
-    for _ in run.play():
-        pass
-    return run
+    return judged(read_log(text_of(*lines)))
+
+
+def replay(text: str) -> list:
+    """Return the step and the world after each line of a log."""
+    return list(Observed(read_log(text)).play())
+
+
+def name_events(*seen) -> list[str]:
+    return [type(event).__name__ for each in seen for event in each.step.events]
+
+
+def read_recording(page: str) -> list[Line]:
+    packed = re.search(r'id="recording">([^<]+)<', page)[1]
+    return [json.loads(line) for line in gzip.decompress(b64decode(packed)).splitlines()]
 
 
 def broken(*lines: Line) -> list[str]:
     return [finding.property for finding in observed(*lines).findings]
-
-
-def told(run: Observed) -> list[str]:
-    def says(finding: Finding) -> str:
-        return f"{run.lines[finding.position - 1].line}: {run.named(finding.says)}"
-
-    return [says(finding) for finding in run.findings]

@@ -6,6 +6,7 @@ from re import _parser
 from raft_core.observe.read import read_runs
 from raft_core.observe.services.message import load_messages
 from raft_core.observe.verdict import check_run, reading_notes
+from raft_core.phrase import Phrase
 
 PREFIXES = [
     "Mar 04 10:34:49 host etcd[700]: ",
@@ -22,6 +23,13 @@ PREFIXES = [
 def report(text):
     file = read_runs(text)
     return [*check_run(file.runs[0]).lines, *reading_notes(file)]
+
+
+def explain(line):
+    """Return a line's explanation as a phrase, whose facts are its row of the table, its rating and its values."""
+    row = f"{line.message.table} /{line.message.patterns[0][:40]}/"
+    values = {"rating": line.rating, "writer": line.message.writer, **line.values}
+    return Phrase(line.explanation, row, line.message.template, values)
 
 
 def example_lines():

@@ -14,71 +14,51 @@ from raft_core.observe.observation import LogError
 from raft_core.observe.observed import Observed
 from raft_core.observe.read import read_log
 from tests.importing.etcd_traces import good
-from tests.importing.logs import CLUSTER, GOOD, Line, ask, entry, log, text_of
+from tests.importing.logs import CLUSTER, GOOD, Line, ask, entry, log, replay, text_of
 
 NODE = '{"node":"n1","term":1}\n'
+INVALID = {
+    "empty": (1, ""),
+    "only a comment": (1, "# nothing\n\n"),
+    "unknown form": (1, "raft: became leader\nhello"),
+    "broken JSON": (2, NODE + '{"node":"n{"node":"n2"}\n' + NODE),
+    "deep JSON": (2, NODE + '{"a":' * 9_000 + "\n" + NODE),
+    "no node": (2, NODE + '{"term":1}'),
+    "unknown field": (2, NODE + '{"node":"n2","leader":true}'),
+    "role": (2, NODE + '{"node":"n2","role":"boss"}'),
+    "negative term": (2, NODE + '{"node":"n2","term":-1}'),
+    "fractional term": (2, NODE + '{"node":"n2","term":1.5}'),
+    "boolean term": (2, NODE + '{"node":"n2","term":true}'),
+    "time": (2, NODE + '{"node":"n2","time":"now"}'),
+    "log as a list": (2, NODE + '{"node":"n2","log":[1,2]}'),
+    "log without its start": (2, NODE + '{"node":"n2","log":{"entries":[]}}'),
+    "entry": (2, NODE + '{"node":"n2","log":{"from":1,"entries":[7]}}'),
+    "entry without a term": (2, NODE + '{"node":"n2","log":{"from":1,"entries":[{}]}}'),
+    "gap in the log": (2, NODE + '{"node":"n2","log":{"from":3,"entries":[]}}'),
+    "send": (2, NODE + '{"node":"n2","send":7}'),
+    "message without a type": (2, NODE + '{"node":"n2","send":{"to":"n1"}}'),
+    "unknown message": (2, NODE + '{"node":"n2","send":{"to":"n1","type":"Vote"}}'),
+    "message without a target": (2, NODE + '{"node":"n2","send":{"type":"PreVote"}}'),
+    "message to itself": (2, NODE + '{"node":"n2","send":{"to":"n2","type":"PreVote"}}'),
+    "start": (2, NODE + '{"node":"n2","start":"yes"}'),
+    "only a cluster": (1, '{"cluster":["n1"]}'),
+    "empty cluster": (1, '{"cluster":[]}\n' + NODE),
+    "stranger": (2, '{"cluster":["n7"]}\n' + NODE),
+    "too many nodes": (1000, "".join(f'{{"node":"n{number}"}}\n' for number in range(1_001))),
+    "broken trace of etcd": (1, '{"event":{"nid":"1","name":"Ready"}}'),
+    "another logger": (1, '{"level":"debug","caller":"x"}'),
+}
+"""The number of the invalid line in each log."""
 
 
-@pytest.mark.parametrize(
-    ("text", "says"),
-    [
-        ("", "line 1: the log is empty; legal is one JSON object a line"),
-        ("# nothing\n\n", "line 1: the log is empty"),
-        (
-            "raft: became leader\nhello",
-            "line 1: no line of this log has a form that is known",
-        ),
-        (NODE + '{"node":"n{"node":"n2"}\n' + NODE, 'line 2: \'{"node":"n{"node":"n2"}\' is not JSON, though it'),
-        (NODE + '{"a":' * 9_000 + "\n" + NODE, "line 2: "),
-        (NODE + '{"term":1}', "line 2: 'node' is missing; legal is the name of a node"),
-        (NODE + '{"node":"n2","leader":true}', "line 2: 'leader' is no field; fields are node, time, term, role"),
-        (
-            NODE + '{"node":"n2","role":"boss"}',
-            "line 2: 'role' is \"boss\"; legal is follower, pre_candidate, candidate",
-        ),
-        (NODE + '{"node":"n2","term":-1}', "line 2: 'term' is -1; legal is a whole number from 0 on"),
-        (NODE + '{"node":"n2","term":1.5}', "line 2: 'term' is 1.5; legal is a whole number"),
-        (NODE + '{"node":"n2","term":true}', "line 2: 'term' is true; legal is a whole number"),
-        (NODE + '{"node":"n2","time":"now"}', "line 2: 'time' is \"now\"; legal is seconds, such as 12.345"),
-        (NODE + '{"node":"n2","log":[1,2]}', "line 2: 'log' is [1, 2]; legal is an object"),
-        (
-            NODE + '{"node":"n2","log":{"entries":[]}}',
-            "line 2: 'log' is {\"entries\": []}; legal is what the log holds",
-        ),
-        (NODE + '{"node":"n2","log":{"from":1,"entries":[7]}}', "line 2: 'log.entries' has 7 at place 0"),
-        (NODE + '{"node":"n2","log":{"from":1,"entries":[{}]}}', "line 2: 'log.entries[0].term' is missing"),
-        (
-            NODE + '{"node":"n2","log":{"from":3,"entries":[]}}',
-            "line 2: the log of n2 ends at 0, and this tells it from 3",
-        ),
-        (NODE + '{"node":"n2","send":7}', "line 2: 'send' is 7; legal is a message, or a list of messages"),
-        (NODE + '{"node":"n2","send":{"to":"n1"}}', "line 2: 'send.type' is missing"),
-        (
-            NODE + '{"node":"n2","send":{"to":"n1","type":"Vote"}}',
-            "line 2: 'send.type' is \"Vote\"; legal is PreVote, ",
-        ),
-        (NODE + '{"node":"n2","send":{"type":"PreVote"}}', "line 2: 'send.to' is missing; legal is the name of a node"),
-        (
-            NODE + '{"node":"n2","send":{"to":"n2","type":"PreVote"}}',
-            "line 2: 'send.to' is \"n2\"; legal is another node",
-        ),
-        (NODE + '{"node":"n2","start":"yes"}', "line 2: 'start' is \"yes\"; legal is true or false"),
-        ('{"cluster":["n1"]}', "line 1: the log is empty"),
-        ('{"cluster":[]}\n' + NODE, "line 1: 'cluster' is []; legal is a list of names"),
-        ('{"cluster":["n7"]}\n' + NODE, "line 2: 'n1' is not in the cluster, which is n7"),
-        (
-            "".join(f'{{"node":"n{number}"}}\n' for number in range(1_001)),
-            "line 1000: 'n999' is node number 1000; is 'node' the name of a server?",
-        ),
-        ('{"event":{"nid":"1","name":"Ready"}}', "line 1: this is no event of etcd's state trace (KeyError: 'state')"),
-        ('{"level":"debug","caller":"x"}', "line 1: no line of this log has a form that is known"),
-    ],
-)
-def test_invalid_line_is_reported_with_valid_values(text: str, says: str) -> None:
+@pytest.mark.parametrize("name", INVALID)
+def test_invalid_line_is_reported_with_valid_values(name, transcript):
+    number, text = INVALID[name]
     with pytest.raises(LogError) as error:
-        list(Observed(read_log(text)).play())
-    assert str(error.value).startswith(says)
+        replay(text)
+    assert error.value.line == number
     assert len(str(error.value)) < 400
+    transcript.add(str(error.value))
 
 
 def test_vote_for_unknown_node_is_ignored() -> None:
@@ -96,7 +76,7 @@ def test_corrupted_bytes_raise_only_log_errors() -> None:
         for _ in range(rng.randint(1, 4)):
             mangled[rng.randrange(len(mangled))] = rng.choice('0123456789"{}[],:ntx \n')
         try:
-            list(Observed(read_log("".join(mangled))).play())
+            replay("".join(mangled))
         except LogError as error:
             answers += error.line > 0
     assert answers > 300

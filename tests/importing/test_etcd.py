@@ -8,14 +8,13 @@ import pytest
 
 from raft_core.observe.observed import Observed
 from raft_core.observe.read import read_log
+from raft_core.observe.verdict import judged
 from tests.importing.etcd_traces import Trace, good, message
+from tests.importing.logs import name_events, replay
 
 
 def play(trace: Trace) -> Observed:
-    run = Observed(read_log(trace.text))
-    for _ in run.play():
-        pass
-    return run
+    return judged(read_log(trace.text))
 
 
 def test_correct_trace_is_fully_read_without_findings() -> None:
@@ -35,8 +34,7 @@ def test_correct_trace_is_fully_read_without_findings() -> None:
 
 
 def test_messages_are_tracked_except_those_to_self() -> None:
-    seen = list(Observed(read_log(good().text)).play())
-    kinds = [type(event).__name__ for each in seen for event in each.step.events]
+    kinds = name_events(*replay(good().text))
     assert kinds.count("MessageSent") == 8
     assert kinds.count("MessageDelivered") == 7, "the last one is still in the air"
     assert "MessageDropped" not in kinds
@@ -49,9 +47,8 @@ def test_conflicting_entries_are_replaced() -> None:
     trace.elect("1", "3", 3)
     trace.replicate("1", "3", 5, 2, entries=2)
     trace.replicate("1", "2", 6, 2)
-    run = Observed(read_log(trace.text))
-    last = list(run.play())[-1].world
-    assert [entry.term for entry in last.server(2).node.log.entries(4, 9)] == [2, 2, 3]
+    run = play(trace)
+    assert [entry.term for entry in run.end.server(2).node.log.entries(4, 9)] == [2, 2, 3]
     assert run.findings == []
 
 
@@ -75,8 +72,7 @@ def test_commit_without_majority_is_reported_unless_configuration_changes() -> N
 def test_second_init_state_implies_a_crash() -> None:
     trace = good()
     trace.event("InitState", "1", role="StateFollower", commit=3)
-    kinds = [type(event).__name__ for event in list(Observed(read_log(trace.text)).play())[-1].step.events]
-    assert kinds[:2] == ["ServerCrashed", "ServerRestarted"]
+    assert name_events(replay(trace.text)[-1])[:2] == ["ServerCrashed", "ServerRestarted"]
     assert play(trace).findings == []
 
 

@@ -2,10 +2,25 @@
 
 from __future__ import annotations
 
-from raft_core.observe.observed import JUDGED, Observed
-from raft_core.observe.read import read_log
+import pytest
+
+from raft_core.observe.observed import JUDGED
+from raft_core.observe.verdict import build_verdict
 from raft_core.sim.world import World
-from tests.importing.logs import CLUSTER, GOOD, Line, ask, broken, entry, got, log, observed, text_of, told
+from tests.importing.logs import (
+    CLUSTER,
+    GOOD,
+    Line,
+    ask,
+    broken,
+    entry,
+    got,
+    log,
+    name_events,
+    observed,
+    replay,
+    text_of,
+)
 
 ELECTED: tuple[Line, ...] = (
     CLUSTER,
@@ -17,8 +32,39 @@ ELECTED: tuple[Line, ...] = (
 COMMITTED: tuple[Line, ...] = (*ELECTED, {"node": "n1", "commit": 1})
 
 
-def worlds(run: Observed) -> list[World]:
-    return [seen.world for seen in run.play()]
+def stand(node: str, term: int) -> Line:
+    return {"node": node, "term": term, "role": "candidate", "vote": node}
+
+
+FAULTS = {
+    "two leaders": ([*ELECTED, stand("n3", 1), {"node": "n3", "role": "leader"}], "election_safety"),
+    "a vote is lost in a restart": (
+        [*ELECTED, {"node": "n2", "start": True, "term": 1, "vote": None}, {"node": "n2", "vote": "n3"}],
+        "one_vote_per_term",
+    ),
+    "a leader lacks a committed entry": (
+        [*COMMITTED, stand("n3", 2), {"node": "n3", "role": "leader", "log": log(1, entry(2, "put x 2"))}],
+        "leader_completeness",
+    ),
+    "two commands at one index": (
+        [*COMMITTED, {"node": "n2", "log": log(1, entry(1, "put x 9")), "commit": 1}],
+        "log_matching state_machine_safety",
+    ),
+    "a commit without copies": ([*ELECTED[:-1], {"node": "n2", "log": log(1)}, COMMITTED[-1]], "commit_backing"),
+    "an old entry is committed by counting": (
+        [*ELECTED, {"node": "n1", "role": "follower"}, stand("n1", 2), {"node": "n1", "role": "leader"}, COMMITTED[-1]],
+        "own_term_commit",
+    ),
+    "a leader truncates its log": ([*ELECTED, {"node": "n1", "log": log(1)}], "leader_append_only"),
+    "a leader becomes a candidate": ([*ELECTED, stand("n1", 2)], "leader_term"),
+    "a term decreases": ([*ELECTED, {"node": "n2", "term": 0}], "monotonic_term"),
+    "a commit index decreases": ([*COMMITTED, *({"node": "n2", "commit": n} for n in (1, 0))], "monotonic_commit"),
+    "a commit index exceeds the log": ([*COMMITTED, {"node": "n2", "commit": 7}], "monotonic_commit"),
+}
+
+
+def worlds(*lines: Line) -> list[World]:
+    return [seen.world for seen in replay(text_of(*lines))]
 
 
 def test_correct_run_has_no_findings() -> None:
@@ -28,7 +74,7 @@ def test_correct_run_has_no_findings() -> None:
 
 
 def test_final_world_matches_the_log() -> None:
-    last = worlds(Observed(read_log(text_of(*GOOD))))[-1]
+    last = worlds(*GOOD)[-1]
     n1, n2, n3 = (server.node for server in last.members())
     assert (n1.role_name, n1.current_term, n1.commit_index, n1.last_applied) == ("leader", 1, 2, 2)
     assert (n2.role_name, n2.voted_for_name, n2.leader_id) == ("follower", "S1", 1)
@@ -38,7 +84,7 @@ def test_final_world_matches_the_log() -> None:
 
 
 def test_messages_are_in_flight_between_send_and_receive_lines() -> None:
-    steps = worlds(Observed(read_log(text_of(*GOOD))))
+    steps = worlds(*GOOD)
     flying = [[(flight.message.type_name, flight.deliver_at_us) for flight in world.flights()] for world in steps]
     assert flying[0] == [("RequestVote", 20_000), ("RequestVote", -1)]
     assert ("RequestVoteReply", 40_000) in flying[1]
@@ -46,76 +92,17 @@ def test_messages_are_in_flight_between_send_and_receive_lines() -> None:
 
 
 def test_candidate_counts_received_votes() -> None:
-    events = [event for seen in Observed(read_log(text_of(*GOOD))).play() for event in seen.step.events]
+    events = [event for seen in replay(text_of(*GOOD)) for event in seen.step.events]
     (led,) = [event for event in events if type(event).__name__ == "BecameLeader"]
     assert getattr(led, "votes", None) == [1, 2]
 
 
-def test_two_leaders_in_a_term_are_reported() -> None:
-    run = observed(
-        *ELECTED,
-        {"node": "n3", "term": 1, "role": "candidate", "vote": "n3"},
-        {"node": "n3", "role": "leader"},
-    )
-    assert told(run) == ["7: n1 and n3 both lead term 1."]
-
-
-def test_vote_lost_in_a_restart_is_reported() -> None:
-    run = observed(
-        *ELECTED,
-        {"node": "n2", "start": True, "term": 1, "vote": None},
-        {"node": "n2", "vote": "n3"},
-    )
-    assert [finding.property for finding in run.findings] == ["one_vote_per_term"]
-    assert told(run) == ["6: n2 voted for n1 in term 1, but its disk no longer has that vote."]
-
-
-def test_leader_missing_a_committed_entry_is_reported() -> None:
-    run = observed(
-        *COMMITTED,
-        {"node": "n3", "term": 2, "role": "candidate", "vote": "n3"},
-        {"node": "n3", "role": "leader", "log": log(1, entry(2, "put x 2"))},
-    )
-    assert told(run)[0] == "8: n3 leads term 2 and lacks put x 1 (term 1, index 1), which was committed in term 1."
-
-
-def test_different_commands_at_one_index_are_reported() -> None:
-    lines = (*COMMITTED, {"node": "n2", "log": log(1, entry(1, "put x 9")), "commit": 1})
-    assert {"log_matching", "state_machine_safety"} <= set(broken(*lines))
-
-
-def test_commit_without_replication_is_reported() -> None:
-    lonely = [{**line, "log": log(1)} if line.get("node") == "n2" and "log" in line else line for line in COMMITTED]
-    assert broken(*lonely) == ["commit_backing"]
-
-
-def test_commit_of_old_term_entry_by_counting_is_reported() -> None:
-    lines = (
-        *ELECTED,
-        {"node": "n1", "role": "follower"},
-        {"node": "n1", "term": 2, "role": "candidate", "vote": "n1"},
-        {"node": "n1", "role": "leader"},
-        {"node": "n1", "commit": 1},
-    )
-    assert broken(*lines) == ["own_term_commit"]
-
-
-def test_leader_truncating_its_log_is_reported() -> None:
-    assert broken(*ELECTED, {"node": "n1", "log": log(1)}) == ["leader_append_only"]
-
-
-def test_leader_becoming_candidate_is_reported() -> None:
-    run = observed(*ELECTED, {"node": "n1", "term": 2, "role": "candidate", "vote": "n1"})
-    assert told(run) == ["6: n1 went from leader to candidate in term 2."]
-
-
-def test_decreasing_term_is_reported() -> None:
-    assert broken(*ELECTED, {"node": "n2", "term": 0}) == ["monotonic_term"]
-
-
-def test_commit_index_that_decreases_or_exceeds_the_log_is_reported() -> None:
-    assert broken(*COMMITTED, {"node": "n2", "commit": 1}, {"node": "n2", "commit": 0}) == ["monotonic_commit"]
-    assert broken(*COMMITTED, {"node": "n2", "commit": 7}) == ["monotonic_commit"]
+@pytest.mark.parametrize("name", FAULTS)
+def test_a_fault_is_reported_with_its_line(name, transcript):
+    lines, properties = FAULTS[name]
+    run = observed(*lines)
+    assert " ".join(dict.fromkeys(finding.property for finding in run.findings)) == properties
+    transcript.add(*build_verdict(run).findings)
 
 
 def test_restart_is_not_a_violation() -> None:
@@ -145,7 +132,7 @@ def test_snapshot_counts_as_the_entries_it_replaces() -> None:
 
 
 def test_newer_term_without_a_role_implies_follower() -> None:
-    last = worlds(Observed(read_log(text_of(*ELECTED, {"node": "n1", "term": 2}))))[-1]
+    last = worlds(*ELECTED, {"node": "n1", "term": 2})[-1]
     assert last.server(1).node.role_name == "follower"
 
 
@@ -153,17 +140,14 @@ def test_unreceived_message_is_lost_if_its_target_keeps_logging() -> None:
     beat = ask("9", "n2", "AppendEntries", entries=0)
     lines: tuple[Line, ...] = (*GOOD, {"node": "n1", "time": 0.3, "send": beat})
     later: Line = {"node": "n2", "time": 0.4}
-    assert "AppendEntries" in [
-        flight.message.type_name for flight in worlds(Observed(read_log(text_of(*lines))))[-1].held
-    ]
-    steps = [seen.step for seen in Observed(read_log(text_of(*lines, later))).play()]
-    assert [type(event).__name__ for event in steps[-2].events] == ["MessageSent", "MessageDropped"]
+    assert "AppendEntries" in [flight.message.type_name for flight in worlds(*lines)[-1].held]
+    assert name_events(replay(text_of(*lines, later))[-2]) == ["MessageSent", "MessageDropped"]
 
 
 def test_message_to_stopped_server_is_dropped() -> None:
     crash: Line = {"node": "n2", "time": 0.3, "stop": True}
     beat: Line = {"node": "n1", "time": 0.4, "send": ask("9", "n2", "AppendEntries", entries=0)}
-    *_, last = Observed(read_log(text_of(*GOOD, crash, beat))).play()
+    *_, last = replay(text_of(*GOOD, crash, beat))
     sent, dropped = last.step.events
     assert dropped.reason == "down"
     assert sent.number not in [flight.number for flight in last.world.held]
@@ -189,7 +173,7 @@ def test_messages_without_ids_are_matched_by_type_source_and_target() -> None:
 
     run = observed(*[bare(line) for line in GOOD])
     assert run.findings == []
-    steps = [seen.step for seen in Observed(read_log(text_of(*[bare(line) for line in GOOD]))).play()]
+    steps = [seen.step for seen in replay(text_of(*[bare(line) for line in GOOD]))]
     assert [step.cause.position for step in steps if step.cause.flight is not None] == [1, 2, 3, 4]
 
 
@@ -200,22 +184,20 @@ def test_duplicate_and_unsent_messages_are_accepted() -> None:
 
 
 def test_unknown_commands_are_kept_as_text() -> None:
-    last = worlds(Observed(read_log(text_of(*ELECTED[:-2], {"node": "n1", "log": log(1, {"term": 1, "command": 7})}))))[
-        -1
-    ]
+    last = worlds(*ELECTED[:-2], {"node": "n1", "log": log(1, {"term": 1, "command": 7})})[-1]
     assert last.server(1).node.log.entry(1).words == "7"
 
 
 def test_cut_field_cuts_and_heals_links() -> None:
     away: Line = {"node": "n3", "cut": ["n1", "n2"]}
-    apart, whole = worlds(Observed(read_log(text_of(*ELECTED, away, {"node": "n3", "cut": []}))))[-2:]
+    apart, whole = worlds(*ELECTED, away, {"node": "n3", "cut": []})[-2:]
     assert apart.network.is_cut(1, 3)
     assert apart.network.is_cut(3, 2)
     assert not apart.network.is_cut(1, 2)
     assert whole.network.is_plain
 
 
-def test_configuration_takes_effect_when_appended() -> None:
+def test_configuration_takes_effect_when_appended(transcript) -> None:
     members: Line = {"term": 1, "servers": ["n1", "n2", "n3", "n4"]}
     joins = (
         {"node": "n4", "start": True},
@@ -223,9 +205,9 @@ def test_configuration_takes_effect_when_appended() -> None:
         {"node": "n2", "log": log(2, members)},
     )
     run = observed(*ELECTED, *joins, {"node": "n1", "commit": 2})
-    assert [finding.says for finding in run.findings] == [
-        "S1 committed index 2 too early. It was on the disk of S1 and S2, but a majority is 3 servers."
-    ]
+    (finding,) = run.findings
+    assert finding.property == "commit_backing"
+    transcript.add(finding.says)
     assert run.end.server(4).node.configuration.voters == ()
 
 

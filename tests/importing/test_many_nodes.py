@@ -2,22 +2,15 @@
 
 from __future__ import annotations
 
-import gzip
 import json
 import re
-from base64 import b64decode
 from typing import Any
 
 from app.lab.offline.imported_log import page_of_log
-from tests.importing.logs import Line, ask, got, text_of
+from raft_core.check.texts import Found
+from tests.importing.logs import Line, ask, got, read_recording, text_of
 
 NODES = [f"n{number}" for number in range(1, 13)]
-
-
-def recording(page: str) -> list[dict[str, Any]]:
-    found = re.search(r'id="recording">([^<]+)<', page)
-    assert found is not None
-    return [json.loads(line) for line in gzip.decompress(b64decode(found[1])).splitlines()]
 
 
 def test_frames_refer_only_to_drawn_servers() -> None:
@@ -30,8 +23,8 @@ def test_frames_refer_only_to_drawn_servers() -> None:
         {"node": "n1", "term": 1, "role": "leader", "vote": "n12"},
     ]
     page, run = page_of_log(text_of(*lines), "many")
-    assert "n12 and n1 both lead term 1." in [run.named(finding.says) for finding in run.findings]
-    about, *rest = recording(page)
+    assert Found.both_lead(one="n12", other="n1", term=1) in [run.named(finding.says) for finding in run.findings]
+    about, *rest = read_recording(page)
     assert (len(about["imported"]["nodes"]), about["imported"]["servers"]) == (9, 12)
     frames = [line for line in rest if line["type"] in ("welcome", "keyframe", "steps")]
     told = json.dumps([{**frame, "steps": [_silent(step) for step in frame.get("steps", [])]} for frame in frames])

@@ -36,14 +36,11 @@ def test_process_ids_are_not_suggested_as_servers():
         "thread 'main' panicked at src/raft.rs:7:5:",
     ],
 )
-def test_fatal_line_is_quoted_first_although_it_is_not_understood(line):
+def test_fatal_line_is_quoted_first_although_it_is_not_understood(line, transcript):
     opening, title, place, *_ = report(etcd("a became leader at term 4") + line)
-    assert "A panic or fatal error is reported (line 2)." in opening
-    assert title.startswith("Panics and fatal errors (")
-    assert place.startswith("  line 2")
     first = report('{"node":"a","term":1}\n' + line)[0]
-    assert first.startswith("line 2: a panic or fatal error")
     assert first.rstrip('".')[-8:] in line
+    transcript.add(opening, title, place, first)
 
 
 def test_lines_that_only_mention_panics_are_not_shown():
@@ -52,5 +49,5 @@ def test_lines_that_only_mention_panics_are_not_shown():
 
 
 def test_a_log_that_cannot_be_read_still_shows_its_panic():
-    with pytest.raises(LogError, match=r'line 2: a panic or fatal error: "panic: oh"'):
+    with pytest.raises(LogError, match=r'line 2: .*"panic: oh"'):
         read_runs("starting\npanic: oh")

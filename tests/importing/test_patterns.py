@@ -7,12 +7,12 @@ from pathlib import Path
 
 import pytest
 
-from app.cli import main
 from raft_core.observe.observation import LogError
 from raft_core.observe.observed import Observed
 from raft_core.observe.pattern import PatternError, pattern_from
 from raft_core.observe.read import read_runs
 from raft_core.observe.verdict import build_verdict, judged
+from tests.importing.logs import name_events
 from tests.importing.services import report
 
 LAB = r"""
@@ -58,10 +58,11 @@ def test_debug_output_is_read_with_several_expressions() -> None:
     assert run.findings == []
 
 
-def test_two_leaders_are_reported_in_a_plain_text_log() -> None:
+def test_two_leaders_are_reported_in_a_plain_text_log(transcript) -> None:
     text = LAB + "2024/02/03 12:00:04 [S2 T1] became leader\n"
     run = run_of(text.replace("[S2 T2]", "[S2 T1]"), r"\[S(?<node>\d+) T(?<term>\d+)\]", "became (?<role>leader)")
-    assert [build_verdict(run).findings[0]] == ["line 9: election_safety: 1 and 2 both lead term 1."]
+    assert run.findings[0].property == "election_safety"
+    transcript.add(build_verdict(run).findings[0])
 
 
 def test_properties_without_data_are_skipped() -> None:
@@ -98,8 +99,7 @@ def test_go_formatted_logs_and_single_entries_are_parsed() -> None:
 def test_sent_and_received_messages_are_matched() -> None:
     text = "S1 sends RequestVoteArgs to S2\nS2 gets RequestVote from S1\n"
     pattern = (r"^S(?<node>\d)", r"sends (?<send>\w+) to S(?<to>\d)", r"gets (?<receive>\w+) from S(?<from>\d)")
-    events = [type(event).__name__ for seen in run_of(text, *pattern).play() for event in seen.step.events]
-    assert events == ["MessageSent", "MessageDelivered"]
+    assert name_events(*run_of(text, *pattern).play()) == ["MessageSent", "MessageDelivered"]
 
 
 def test_shiviz_group_names_are_accepted() -> None:
@@ -108,22 +108,17 @@ def test_shiviz_group_names_are_accepted() -> None:
 
 
 def test_suggested_pattern_reads_plain_text_log() -> None:
-    text = LAB
     with pytest.raises(LogError) as error:
-        read_runs(text)
-    assert error.value.says.startswith("no line of this log has a form that is known; this one says '202")
-    run = run_of(text, *error.value.pattern)
+        read_runs(LAB)
+    assert error.value.wants_pattern
+    run = run_of(LAB, *error.value.pattern)
     assert "candidate" in [role for _, role in last_states(run).values()]
     assert run.findings == []
 
 
-def test_etcd_text_log_shows_who_denied_the_vote() -> None:
+def test_etcd_text_log_shows_who_denied_the_vote(transcript) -> None:
     """Diagnose a log like the one in etcd issue 13346, whose author asks why no leader is elected."""
-    said = "\n".join(report(ETCD))
-    assert "Became candidate in term 59." in said
-    _, place, explanation, *_ = said[said.index("c3:\n") :].splitlines()
-    assert place.startswith("  line 4, 2022-01-01 10:00:01.000005: Normal.")
-    assert explanation.startswith("    Refused its vote to a1.")
+    transcript.add(*report(ETCD))
 
 
 def test_field_mapping_is_suggested_for_unknown_json() -> None:
@@ -132,46 +127,33 @@ def test_field_mapping_is_suggested_for_unknown_json() -> None:
     assert list(error.value.pattern) == ["node = server", "term = raft.currentTerm", "role = raft.state"]
 
 
-def test_log_without_server_names_gets_advice() -> None:
-    with pytest.raises(LogError, match="use a pattern to say where the server's name is in a line"):
+def test_log_without_server_names_gets_advice(transcript) -> None:
+    with pytest.raises(LogError) as error:
         read_runs("hello\nworld")
+    assert (error.value.wants_pattern, list(error.value.pattern)) == (True, [])
+    transcript.add(error.value.says)
 
 
-@pytest.mark.parametrize(
-    ("line", "answer"),
-    [
-        (r"S(?<nod>\d)", r"'nod' in 'S(?<nod>\\d)' is no field; fields are node, group, time, term, role"),
-        (r"S(?<node>\d", "is no regular expression: missing ), unterminated subpattern"),
-        (r"S\d", r"has no named group; name what it finds, such as (?<term>\d+)"),
-        (r"T(?<term>\d)", r"does not say which server a line is about; add a group such as S(?<node>\d+)"),
-        ("nod = id", "'nod' in 'nod = id' is no field"),
-    ],
-)
-def test_invalid_pattern_is_reported(line: str, answer: str) -> None:
+@pytest.mark.parametrize("line", [r"S(?<nod>\d)", r"S(?<node>\d", r"S\d", r"T(?<term>\d)", "nod = id"])
+def test_invalid_pattern_is_reported(line, transcript) -> None:
     with pytest.raises(PatternError) as error:
         pattern_from(line)
-    assert answer in str(error.value)
+    transcript.add(str(error.value))
 
 
-def test_invalid_value_is_reported_with_line_and_advice() -> None:
+def test_invalid_value_is_reported_with_line_and_advice(transcript) -> None:
     text, node = "S1 is 2\nS1 is 1\n", r"S(?<node>\d)"
-    assert says(text, node, r"is (?<role>\d)") == (
-        "line 1: the role is '2'; say what it means with a line in the pattern, such as: role 2 = leader"
-    )
-    assert "such as: send 2 = AppendEntries" in says(text, node, r"(?<to>1) is (?<send>\d)")
-    assert "line 1: 'is' appears where a term or an index is expected" in says(text, node, r"(?<term>is)")
-    assert "line 1: the time is 'is'; legal is 12.345, 12:00:01.5" in says(text, node, r"(?<time>is)")
-    assert "the pattern finds no server in any line; this one says 'S1 is 2'" in says(text, r"X(?<node>\d)")
+    for field in (r"is (?<role>\d)", r"(?<to>1) is (?<send>\d)", r"(?<term>is)", r"(?<time>is)"):
+        transcript.add(says(text, node, field))
+    transcript.add(says(text, r"X(?<node>\d)"))
 
 
-def test_command_accepts_the_pattern_that_it_suggested(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    log, pattern = tmp_path / "out.txt", tmp_path / "raft.pattern"
-    log.write_text(LAB, encoding="utf-8")
-    assert main(["import", str(log)]) == 2
-    said = capsys.readouterr()
-    assert "line 3: no line of this log has a form that is known" in said.err
-    pattern.write_text("".join(f"{line}\n" for line in said.out.splitlines() if line.startswith("    ")), "utf-8")
-    assert main(["import", str(log), "--pattern-file", str(pattern)]) == 0
-    assert capsys.readouterr().out.startswith("own pattern, 5 lines of 0, 1, 2: 4 properties hold")
-    assert main(["import", str(log), "--pattern", r"S(?<node>\d)", "--pattern", r"T(?<term>\d)"]) == 0
-    assert main(["import", str(log), "--pattern", r"S(?<nod>\d)"]) == 2
+def test_command_accepts_the_pattern_that_it_suggested(import_log, transcript) -> None:
+    code, out, err = import_log(LAB)
+    assert code == 2
+    Path("pattern").write_text("".join(f"{line}\n" for line in out.splitlines() if line.startswith("    ")), "utf-8")
+    code, out, _ = import_log(LAB, "--pattern-file", "pattern")
+    assert code == 0
+    transcript.add(err, out)
+    assert import_log(LAB, "--pattern", r"S(?<node>\d)", "--pattern", r"T(?<term>\d)")[0] == 0
+    assert import_log(LAB, "--pattern", r"S(?<nod>\d)")[0] == 2

@@ -24,7 +24,6 @@ def election(leader: str, term: int = 1, nodes: str = "012") -> list[str]:
 PASSED = "  ... Passed --   3.1  3   60   15000    0"
 FIRST = ["Test (3A): initial election (reliable network)...", *election("0"), PASSED]
 SECOND = ["Test (3A): election after network failure ...", *election("1"), PASSED]
-HOLDS = "JSON lines, 4 lines of 0, 1, 2: 4 properties hold, and the log does not tell enough for 8 more"
 END = ["PASS", "ok  \t6.5840/raft\t0.002s"]
 
 
@@ -32,31 +31,34 @@ def verdicts(*lines: str, **options: bool) -> list[RunVerdict]:
     return [build_verdict(judged(run)) for run in read_runs("\n".join(lines), **options).runs]
 
 
+def list_findings(verdict: RunVerdict) -> list[str]:
+    """Return the line and the property of each finding."""
+    return [": ".join(finding.split(": ")[:2]) for finding in verdict.findings]
+
+
 def headings(*lines: str) -> list[str]:
     return [verdict.heading for verdict in verdicts(*lines)]
 
 
-def test_runner_lines_are_skipped_and_counted() -> None:
+def test_runner_lines_are_skipped_and_counted(transcript) -> None:
     file = read_runs("\n".join([*FIRST, *END]))
     (run,) = file.runs
     assert (len(run.lines), file.passed_over) == (4, 4)
-    assert reading_notes(file) == ["4 other lines are not of the log, and passed over"]
+    transcript.add(*reading_notes(file))
 
 
-def test_each_test_is_a_separate_run() -> None:
-    found = verdicts(*FIRST, *SECOND, *END)
-    assert [verdict.heading for verdict in found] == [
-        "Test (3A): initial election (reliable network), lines 2 to 5",
-        "Test (3A): election after network failure, lines 8 to 11",
-    ]
-    assert [verdict.lines for verdict in found] == [[HOLDS]] * 2
+def test_each_test_is_a_separate_run(transcript) -> None:
+    first, second = verdicts(*FIRST, *SECOND, *END)
+    assert (first.findings, first.lines) == ([], second.lines)
+    transcript.add(first.heading, second.heading, *first.lines)
 
 
-def test_findings_do_not_carry_over_to_the_next_test() -> None:
+def test_findings_do_not_carry_over_to_the_next_test(transcript) -> None:
     second_leader = json.dumps({"node": "2", "term": 1, "role": "leader", "vote": "2"})
     first, second = verdicts(*FIRST[:-1], second_leader, PASSED, *SECOND, *END)
-    assert "line 6: election_safety: 0 and 2 both lead term 1." in first.findings
+    assert "line 6: election_safety" in list_findings(first)
     assert second.findings == []
+    transcript.add(*first.findings)
 
 
 def test_startup_lines_before_a_title_belong_to_that_test() -> None:
@@ -94,14 +96,13 @@ def test_go_test_json_output_gives_the_same_result() -> None:
 
 def test_logger_prefix_is_ignored() -> None:
     lines = [f"2024/02/03 12:00:01 {line}" for line in election("0")]
-    assert verdicts(*lines)[0].sums_up == HOLDS
+    assert verdicts(*lines)[0].sums_up == verdicts(*FIRST)[0].sums_up
 
 
-def test_unmarked_cluster_reset_starts_a_new_run() -> None:
+def test_unmarked_cluster_reset_starts_a_new_run(transcript) -> None:
     file = read_runs("\n".join([*election("0"), *election("1")]))
     assert [judged(run).findings for run in file.runs] == [[], []]
-    (note,) = reading_notes(file)
-    assert note.startswith("line 5: every server is back in its first term, so another run begins here")
+    transcript.add(*reading_notes(file))
 
 
 def test_one_run_option_disables_splitting() -> None:
@@ -109,7 +110,7 @@ def test_one_run_option_disables_splitting() -> None:
     assert any("one_vote_per_term" in finding for finding in verdict.findings)
 
 
-def test_double_vote_in_first_term_does_not_start_a_new_run() -> None:
+def test_double_vote_in_first_term_does_not_start_a_new_run(transcript) -> None:
     said: list[Line] = [
         {"node": "0", "term": 1, "role": "candidate", "vote": "0"},
         {"node": "1", "term": 1, "role": "follower", "vote": "0"},
@@ -119,7 +120,8 @@ def test_double_vote_in_first_term_does_not_start_a_new_run() -> None:
         {"node": "2", "term": 1, "role": "leader", "vote": "2"},
     ]
     (verdict,) = verdicts(*text_of(*said).splitlines())
-    assert "line 4: one_vote_per_term: 1 voted for both 0 and 2 in term 1." in verdict.findings
+    assert "line 4: one_vote_per_term" in list_findings(verdict)
+    transcript.add(*verdict.findings)
 
 
 def test_one_server_losing_its_term_does_not_start_a_new_run() -> None:
@@ -134,7 +136,7 @@ def test_cluster_line_starts_a_new_run() -> None:
 def test_concatenated_per_node_files_are_one_run() -> None:
     files = [[CLUSTER, *[line for line in GOOD if line.get("node") == node]] for node in ("n1", "n2")]
     (verdict,) = verdicts(*[line for file in files for line in text_of(*file).splitlines()])
-    assert verdict.sums_up == "JSON lines, 9 lines of n1, n2, n3: 12 properties hold"
+    assert verdict.sums_up == verdicts(*text_of(*GOOD).splitlines())[0].sums_up
 
 
 def test_truncated_last_line_is_skipped() -> None:
@@ -148,10 +150,11 @@ def test_other_loggers_are_skipped_before_and_after_the_log() -> None:
     assert (file.runs[0].form, file.passed_over) == ("JSON lines", 2)
 
 
-def test_more_than_nine_nodes_are_checked() -> None:
+def test_more_than_nine_nodes_are_checked(transcript) -> None:
     nodes = "abcdefghijklmnopq"
     second = json.dumps({"node": "q", "term": 1, "role": "leader", "vote": "q"})
     (good,) = verdicts(*election("a", nodes=nodes))
     (bad,) = verdicts(*election("p", nodes=nodes), second)
     assert good.findings == []
-    assert "line 19: election_safety: p and q both lead term 1." in bad.findings
+    assert "line 19: election_safety" in list_findings(bad)
+    transcript.add(*bad.findings)

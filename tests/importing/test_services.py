@@ -1,6 +1,7 @@
 """Tests for the logs of etcd, hashicorp/raft and TiKV, and for claiming only what a log shows."""
 
 import json
+import re
 import shutil
 import subprocess
 from contextlib import ExitStack
@@ -15,18 +16,26 @@ from raft_core.observe.observation import LogError
 from raft_core.observe.observed import Observed
 from raft_core.observe.pattern import pattern_from
 from raft_core.observe.read import read_runs
-from raft_core.observe.verdict import check_run, judged, reading_notes
+from raft_core.observe.services.cluster import ServiceLog
+from raft_core.observe.services.contradictions import find_contradictions
+from raft_core.observe.services.summary import Summary
+from raft_core.observe.verdict import check_run, reading_notes
 from tests.app.waiting import wait_until
-from tests.importing.services import ETCD_FILES, consul
+from tests.importing.logs import observed
+from tests.importing.services import ETCD_FILES, consul, etcd
 from tests.servers import free_port, require
 
 CASES = Path(__file__).parents[1] / "cases" / "healthy-logs"
 
 
 def result(text, *pattern, **options):
-    """Return everything that the command prints for a log."""
+    """Return the properties that a log violates, and what the command prints for it besides the log's own lines."""
     file = read_runs(text, pattern_from("\n".join(pattern)) if pattern else None, **options)
-    return "\n".join([*(line for run in file.runs for line in check_run(run).lines), *reading_notes(file)])
+    verdicts = [check_run(run) for run in file.runs]
+    notes = [note for run in file.runs if isinstance(run, ServiceLog) for note in Summary(run).notes]
+    lines = [line for each in verdicts for line in (*each.findings, each.sums_up, *each.waits)]
+    properties = [finding.split(": ")[1] for each in verdicts for finding in each.findings]
+    return properties, "\n".join([*lines, *notes, *reading_notes(file)])
 
 
 def leaders(text):
@@ -36,43 +45,37 @@ def leaders(text):
     ]
 
 
-def test_result_says_what_was_compared():
-    text = join_files(list(ETCD_FILES.items()))
-    assert leaders(text) == [("a", 2)]
-    assert "2 lines about the leader or a vote of a term were compared, and agree. Nothing else was" in result(text)
+LEADS = f"2025-03-01 09:00:01.000000 I | raft: {'a1' * 8} became leader at term 2\n"
+REPLACED = etcd(
+    "a became follower at term 0", "newRaft a [peers: [], term: 0, commit: 0]", "c became leader at term 2"
+).replace(" 10:", " 11:")
+LATE_LEADER = "starting\nraft2024/03/01 10:00:09 INFO: c became leader at term 2\n"
+CUT_OFF = [(f"{node}.jsonl", f'{{"node":"{node}","term":1}}\n{{"node":"{node}","te') for node in "ab"]
+LOGS = {
+    "two files agree": (join_files(list(ETCD_FILES.items())), []),
+    "two terms cannot disagree": (LEADS + LEADS.replace("term 2", "term 7"), []),
+    "a leader names itself": (LEADS + re.sub(r"(\w+) became leader", r"raft.node: \1 elected leader \1", LEADS), []),
+    "a second vote": (ETCD_FILES["b.log"] + ETCD_FILES["b.log"].replace("for a", "for c"), ["one_vote_per_term"]),
+    "a second leader in its own file": (
+        join_files([*ETCD_FILES.items(), ("c.log", LATE_LEADER)]),
+        ["election_safety"],
+    ),
+    "only a follower's file": (ETCD_FILES["b.log"], []),
+    "a member with replaced data": (ETCD_FILES["a.log"] + REPLACED, []),
+    "broken last lines": (join_files(CUT_OFF), []),
+}
 
 
-@pytest.mark.parametrize("second", ["{0} became leader at term 7", "raft.node: {0} elected leader {0} at term 2"])
-def test_lines_that_could_not_disagree_are_not_compared(second):
-    lines = ("{0} became leader at term 2", second)
-    said = result("\n".join(f"2025-03-01 09:00:01.000000 I | raft: {line.format('a1' * 8)}" for line in lines))
-    assert said.endswith("no property could be checked")
+@pytest.mark.parametrize("name", LOGS)
+def test_the_result_claims_only_what_was_compared(name, transcript):
+    text, broken = LOGS[name]
+    properties, said = result(text)
+    assert properties == broken
+    transcript.add(said)
 
 
-def test_second_vote_in_a_term_is_found():
-    text = ETCD_FILES["b.log"] + ETCD_FILES["b.log"].replace("for a", "for c")
-    assert "line 7: one_vote_per_term: b voted for a and c in term 2. See also line 3" in result(text)
-
-
-def test_second_leader_of_a_term_is_found_with_its_file_and_line():
-    second = "starting\nraft2024/03/01 10:00:09 INFO: c became leader at term 2\n"
-    assert "c.log, line 2: election_safety: a and c both lead term 2." in result(
-        join_files([*ETCD_FILES.items(), ("c.log", second)])
-    )
-
-
-def test_one_followers_file_does_not_show_a_cluster_without_a_leader():
-    said = result(ETCD_FILES["b.log"])
-    assert "Nobody" not in said
-    assert "no line is known to come from a, c" in said
-
-
-def test_member_with_replaced_data_is_not_accused():
-    again = "raft2024/03/01 11:00:00 INFO: a became follower at term 0\n"
-    again += "raft2024/03/01 11:00:00 INFO: newRaft a [peers: [], term: 0, commit: 0]\n"
-    said = result(ETCD_FILES["a.log"] + again + "raft2024/03/01 11:00:01 INFO: c became leader at term 2")
-    assert "election_safety" not in said
-    assert "a prints term 0 after term 2" in said
+def test_the_leader_is_found_in_its_file():
+    assert leaders(join_files(list(ETCD_FILES.items()))) == [("a", 2)]
 
 
 WRAPPERS = {
@@ -93,8 +96,8 @@ def test_hashicorp_log_is_read_in_every_wrapping(wrapper, as_json):
         return join_files(files) if wrapper in ("plain", "docker") else "\n".join(text for _, text in files)
 
     assert [term for _, term in leaders(text(3))] == [2, 3]
-    assert "no property could be checked" in result(text(3))
-    assert "election_safety" in result(text(2))
+    assert find_contradictions(read_runs(text(3)).runs[0].lines) == ([], 0)
+    assert result(text(2))[0] == ["election_safety"]
 
 
 def test_groups_in_one_log_are_kept_apart():
@@ -125,10 +128,10 @@ def test_time_zones_are_compared_correctly():
 NODE, ROLE, TERM = r"^S(?<node>\d)", "is (?<role>leader|candidate|follower)", r"\b[Tt]erm[ :=]*(?<term>\d+)"
 
 
-def test_leaders_of_unknown_terms_are_no_violation():
+def test_leaders_of_unknown_terms_are_no_violation(transcript):
     lines = "S1 is candidate\nS1 is leader\nS1 is follower\nS2 is candidate\nS2 is leader\n"
-    assert "nothing could be checked" in result(lines, NODE, ROLE)
-    assert "broken" not in result(f"S1 is follower, term 4\nS2 is follower, term 4\n{lines}", NODE, ROLE, TERM)
+    transcript.add(result(lines, NODE, ROLE)[1])
+    assert result(f"S1 is follower, term 4\nS2 is follower, term 4\n{lines}", NODE, ROLE, TERM)[0] == []
 
 
 def test_term_of_a_message_is_not_that_of_the_server():
@@ -137,42 +140,33 @@ def test_term_of_a_message_is_not_that_of_the_server():
     with pytest.raises(LogError) as error:
         read_runs(text)
     for pattern in (error.value.pattern, (NODE, TERM)):
-        assert "broken" not in result(text, *pattern)
+        assert result(text, *pattern)[0] == []
 
 
-def test_elections_are_not_explained_from_unknown_votes_or_members():
-    assert "split" not in result("S1 is candidate\nS2 is candidate\n", NODE, ROLE)
-    assert "shows no votes" in result("S1 is candidate, term 2\nS2 is candidate, term 2\n", NODE, ROLE, TERM)
-    assert "--members" in result("S1 is candidate, term 2\n", NODE, ROLE, TERM)
-    text = '{"node":"a","term":2,"role":"candidate","vote":"a"}'
-    assert "It has 1 vote and needs 2" in result(text, members=["a", "b", "c"])
+def test_elections_are_not_explained_from_unknown_votes_or_members(transcript):
+    transcript.add(
+        result("S1 is candidate\nS2 is candidate\n", NODE, ROLE)[1],
+        result("S1 is candidate, term 2\nS2 is candidate, term 2\n", NODE, ROLE, TERM)[1],
+        result("S1 is candidate, term 2\n", NODE, ROLE, TERM)[1],
+        result('{"node":"a","term":2,"role":"candidate","vote":"a"}', members=["a", "b", "c"])[1],
+    )
 
 
 def test_roles_in_any_case_and_a_dummy_entry_are_read():
     entries = [{"term": 0}, {"term": 1, "command": 101}]
-    run = judged(
-        read_runs(
-            json.dumps({"node": 0, "term": 1, "role": "StateLeader", "log": {"from": 0, "entries": entries}})
-        ).runs[0]
-    )
+    run = observed({"node": 0, "term": 1, "role": "StateLeader", "log": {"from": 0, "entries": entries}})
     node = run.end.server(1).node
     assert (node.role_name, node.log.last_index, node.log.entry(1).words) == ("leader", 1, "101")
 
 
-def test_broken_last_line_of_each_file_is_named():
-    files = [(f"{node}.jsonl", f'{{"node":"{node}","term":1}}\n{{"node":"{node}","te') for node in "ab"]
-    said = result(join_files(files))
-    assert all(f"{node}.jsonl, line 2: the last line is broken or cut off" in said for node in "ab")
-
-
-def test_error_names_its_file_and_names_alone_are_refused(tmp_path, capsys, monkeypatch):
+def test_error_names_its_file_and_names_alone_are_refused(tmp_path, capsys, monkeypatch, transcript):
     monkeypatch.chdir(tmp_path)
     Path("a").write_text('{"node":"a","term":1}\n')
     Path("b").write_text('{"node":"b"}\n{"node":"b","term":"x"}\n')
     assert main(["import", "a", "b"]) == 2
-    assert capsys.readouterr().err.startswith("b: line 2: 'term'")
+    transcript.add(capsys.readouterr().err)
     assert main(["import", "a", "--pattern", "node = node"]) == 2
-    assert "nothing could be checked" in capsys.readouterr().out
+    transcript.add(capsys.readouterr().out)
 
 
 def test_reported_logs_of_healthy_clusters_break_nothing(capsys):

@@ -10,13 +10,14 @@ import pytest
 
 from app.cli import main
 from raft_core.observe.read import read_runs
-from raft_core.observe.services.opening import leader_lines
+from raft_core.observe.services.cluster import ServiceLog
+from raft_core.observe.services.opening import describe, leader_lines
+from raft_core.observe.services.summary import Summary
 from raft_core.observe.verdict import check_run
 from tests.importing.services import consul
 
 FOLDER = Path(__file__).parents[1] / "cases"
 SEEDS = [*range(30), *[pytest.param(seed, marks=pytest.mark.exhaustive) for seed in range(30, 600)]]
-AMBIGUOUS = "isn't counted as a violation"
 USUAL_KEYS = ["channel", "group", "shard_id", "raft_group"]
 OTHER_KEYS = ["lane", "tenant", "db.name"]
 
@@ -99,16 +100,22 @@ def renamed(log, rng):
 
 
 def read(lines):
-    """Return the runs of a log, its findings without their places, and its whole report."""
+    """Return the runs of a log, its findings without their places, and its doubts about contradictions."""
     runs = read_runs("\n".join(lines)).runs
     verdicts = [check_run(run) for run in runs]
     findings = sorted(re.sub(r"^line \d+: | See also.*", "", each) for run in verdicts for each in run.findings)
-    return runs, findings, "\n".join(line for verdict in verdicts for line in verdict.lines)
+    services = [run for run in runs if isinstance(run, ServiceLog)]
+    return runs, findings, [doubt for run in services for doubt in Summary(run).opening[len(describe(run)) :]]
 
 
 def meanings(runs, numbers):
     lines = {line.number: line for run in runs for line in run.lines}
     return [(lines[number].label, lines[number].message and lines[number].explanation) for number in numbers]
+
+
+def list_leaders(lines):
+    (run,), _, _ = read(lines)
+    return [(line.leader, line.values["term"]) for line in leader_lines(run.lines)]
 
 
 def terms_of_leaders(runs):
@@ -123,10 +130,10 @@ def test_order_and_wrapping_change_no_explanation_and_no_verdict(seed):
     wrap, step = draw_wrapper(rng, ""), rng.choice([1, -1])
     numbers = range(1, len(log) + 1)
     plain, expected, _ = read([line for _, line in log])
-    runs, findings, said = read([wrap(line, host, "") for host, line in log][::step])
+    runs, findings, doubts = read([wrap(line, host, "") for host, line in log][::step])
     assert meanings(runs, numbers[::step]) == meanings(plain, numbers)
-    assert findings == expected or (set(findings) < set(expected) and AMBIGUOUS in said)
-    assert bool(expected) == (log in BROKEN) == (bool(findings) or AMBIGUOUS in said)
+    assert findings == expected or (set(findings) < set(expected) and doubts)
+    assert bool(expected) == (log in BROKEN) == bool(findings or doubts)
     assert terms_of_leaders(runs) == terms_of_leaders(plain)
     servers = {line.number: line.server for run in runs for line in run.lines}
     for number, (host, _) in zip(numbers[::step], log, strict=True):
@@ -145,14 +152,14 @@ def test_two_interleaved_groups_keep_their_explanations_and_verdicts(seed):
     rng.shuffle(turns)
     rest = {group: iter(log) for group, log in logs.items()}
     lines = [wrap(line, host, group) for group in turns for host, line in [next(rest[group])]]
-    runs, findings, said = read(lines[::step])
+    runs, findings, doubts = read(lines[::step])
     expected = []
     for group, log in logs.items():
         plain, of_group, _ = read([line for _, line in log])
         numbers = [number for number, turn in enumerate(turns[::step], 1) if turn == group][::step]
         assert meanings(runs, numbers) == meanings(plain, range(1, len(log) + 1))
         expected += of_group
-    assert findings == expected or (set(findings) < set(expected) and AMBIGUOUS in said)
+    assert findings == expected or (set(findings) < set(expected) and doubts)
     if key in USUAL_KEYS:
         assert all(len({turns[::step][line.number - 1] for line in run.lines}) == 1 for run in runs)
 
@@ -169,29 +176,32 @@ def test_two_interleaved_groups_keep_their_explanations_and_verdicts(seed):
 def test_groups_on_the_same_servers_are_separated_and_a_violation_in_one_is_still_found(form, titles):
     for beta, count in ((election("2", "13"), 0), (BROKEN[0], 2)):
         groups = {"alpha": election("1", "23"), "beta": beta}
-        runs, findings, said = read([form.format(line=line, group=name) for name in groups for _, line in groups[name]])
+        runs, findings, doubts = read(
+            [form.format(line=line, group=name) for name in groups for _, line in groups[name]]
+        )
         assert ([run.title for run in runs], len(findings)) == (titles, count)
-        assert AMBIGUOUS not in said
+        assert not doubts
 
 
 LEADS = "raft: {} became leader at term 2"
 ASKS = "raft: 1 [logterm: 1, index: 3] sent MsgVote request to 2 at term 2"
 
 
-@pytest.mark.parametrize(
-    ("lines", "reason"),
-    [
-        ([LEADS.format(1), LEADS.format(2)], "no line shows that they are in the same Raft group"),
-        ([f"[x] {ASKS}", f"[x] {LEADS.format(1)}", f"[y] {LEADS.format(2)}"], '"x" and "y" may name different'),
-        ([f"{ASKS} lane=1", f"{LEADS.format(1)} lane=1", f"{LEADS.format(2)} lane=2"], "lane=1 and lane=2 may"),
-        (["raft: election won: term=2 tally=2"] * 2, "doesn't show which servers printed"),
-        ([line for _, line in election("1", "2") + election("2", "1")], "may mix several Raft groups"),
-    ],
-)
-def test_ambiguous_log_is_not_accused_and_the_report_says_why(lines, reason):
-    _, findings, said = read(lines)
+AMBIGUOUS = {
+    "no link": [LEADS.format(1), LEADS.format(2)],
+    "two prefixes": [f"[x] {ASKS}", f"[x] {LEADS.format(1)}", f"[y] {LEADS.format(2)}"],
+    "two labels": [f"{ASKS} lane=1", f"{LEADS.format(1)} lane=1", f"{LEADS.format(2)} lane=2"],
+    "no servers": ["raft: election won: term=2 tally=2"] * 2,
+    "impossible steps": [line for _, line in election("1", "2") + election("2", "1")],
+}
+
+
+@pytest.mark.parametrize("name", AMBIGUOUS)
+def test_ambiguous_log_is_not_accused_and_the_report_says_why(name, transcript):
+    (run,), findings, (doubt,) = read(AMBIGUOUS[name])
     assert not findings
-    assert re.search(f"{AMBIGUOUS}: .*{reason}", said.partition("\n")[0])
+    assert doubt in check_run(run).lines[0]
+    transcript.add(doubt)
 
 
 def test_members_say_that_two_leaders_are_in_one_group(tmp_path):
@@ -223,8 +233,7 @@ def test_a_constant_prefix_names_the_server(logger):
     ],
 )
 def test_role_lines_alone_are_recognized(form):
-    _, _, said = read([form.format(f"1 became {role} at term 2") for role in ("candidate", "leader")])
-    assert "The leader was 1 in term 2." in said
+    assert list_leaders([form.format(f"1 became {role} at term 2") for role in ("candidate", "leader")]) == [("1", "2")]
 
 
 def test_lines_are_sorted_by_their_times_and_without_times_by_their_terms():
@@ -232,7 +241,7 @@ def test_lines_are_sorted_by_their_times_and_without_times_by_their_terms():
     shuffled = random.Random(1).sample(lines, len(lines))  # noqa: S311 - test data
     in_unix_time = [json.dumps({"msg": line[23:], "ts": (1709287200 + lines.index(line)) * 1000}) for line in shuffled]
     for log in (shuffled, in_unix_time, [f"raft: {line[30:]}" for line in reversed(lines)]):
-        assert "The leader was 1 in term 2, then 2 in term 3." in read(log)[2]
+        assert list_leaders(log) == [("1", "2"), ("2", "3")]
 
 
 def test_json_lines_with_equal_times_are_read_newest_first():

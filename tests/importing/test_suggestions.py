@@ -4,7 +4,6 @@ import json
 
 import pytest
 
-from app.cli import main
 from app.lab.offline.log_reading import read_first
 from raft_core.observe.pattern import pattern_from
 from raft_core.observe.suggest import preview, suggested
@@ -75,7 +74,7 @@ def test_the_field_of_a_peer_is_not_suggested_for_json(documents, node):
     assert suggested("\n".join(map(json.dumps, documents)))[:1] == node
 
 
-def test_the_command_and_the_lab_show_how_three_lines_are_read(tmp_path, capsys):
+def test_the_command_and_the_lab_show_how_three_lines_are_read(import_log):
     text = log("S1 ", "S")
     expected = [
         ("S1 started in term 1", "node 1, term 1"),
@@ -83,6 +82,6 @@ def test_the_command_and_the_lab_show_how_three_lines_are_read(tmp_path, capsys)
         ("S1 state changed to Leader, term 3", "node 1, term 3, role leader"),
     ]
     assert preview(text, suggested(text)) == read_first(text.encode()).preview == expected
-    (tmp_path / "a.log").write_text(text, encoding="utf-8")
-    assert main(["import", str(tmp_path / "a.log")]) == 2
-    assert "".join(f"  > {line}\n  = {found}\n" for line, found in expected) in capsys.readouterr().out
+    code, out, _ = import_log(text)
+    assert code == 2
+    assert "".join(f"  > {line}\n  = {found}\n" for line, found in expected) in out

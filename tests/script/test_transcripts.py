@@ -1,12 +1,10 @@
 """Each scenario's transcript matches the `.expected` file beside it.
 
-After an intended change, run `UPDATE_TRANSCRIPTS=1 pytest tests/script/test_transcripts.py` and review the diff. To add
-a transcript for a scenario, first create an empty `.expected` file.
+To add one, create an empty `.expected` file and run `make test ARGS=--rerecord` (see tests/transcripts.py).
 """
 
 from __future__ import annotations
 
-import os
 from pathlib import Path
 
 import pytest
@@ -20,13 +18,9 @@ SCENARIOS = sorted((TESTS / "scenarios").glob("*.raft"))
 
 
 @pytest.mark.parametrize("expected", EXPECTED, ids=lambda path: path.stem)
-def test_a_scenario_matches_its_transcript(expected: Path) -> None:
-    script = expected.with_suffix(".raft")
-    outcome = run(parse(script.read_text(encoding="utf-8"), script.name))
-    told = "".join(f"{line}\n" for line in outcome.transcript)
-    if os.environ.get("UPDATE_TRANSCRIPTS"):
-        expected.write_text(told, encoding="utf-8")
-    assert told == expected.read_text(encoding="utf-8")
+def test_a_scenario_matches_its_transcript(expected, transcript):
+    script, transcript.file = expected.with_suffix(".raft"), expected
+    transcript.add(*run(parse(script.read_text(encoding="utf-8"), script.name)).transcript)
 
 
 @pytest.mark.slow

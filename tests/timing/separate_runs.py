@@ -14,15 +14,9 @@ from raft_core.status.harms import KINDS
 from raft_core.timing.subjects import list_subjects
 from raft_core.timing.sweep import Sweep, find_gesture, list_gestures
 from raft_core.variant import VARIANTS
-from tests.causes.random_runs import play
 
 SERVERS = ("S1", "S2", "S3", "S4", "S5")
 HARMFUL = ("commits_alone", "forgets_sessions", "votes_for_any_log", "reads_without_asking", "match_when_sent")
-
-
-def judge(script):
-    session = play(script)
-    return Run.judge(session, session.main)
 
 
 def prepare(run, directive, subject=""):
@@ -118,7 +112,7 @@ class SeparateRun:
         indices = [index for index in range(1, log.last_index + 1) if _name(log.entry(index)) == request]
         answers = {"waiting": None, "unanswered": "timeout", "refused": "refused"}
         assert (ends[0].outcome if ends else None) == answers.get(key.removeprefix("survives_"), "ok")
-        if "survives" in says:
+        if key == "acknowledged" or key.startswith("survives"):
             assert indices
         elif key in answers and subject.command.op not in ("get", "cas"):
             assert not indices

@@ -7,11 +7,14 @@ import pytest
 
 from app.cli import main
 from raft_core.causes.work import finish
+from raft_core.phrase import Requests
 from raft_core.timing import sweep as sweep_module
 from raft_core.timing.outcomes import judge_outcome
 from raft_core.timing.subjects import list_subjects
 from raft_core.timing.sweep import find_gesture, list_gestures
-from tests.timing.separate_runs import judge, prepare
+from raft_core.timing.texts import Bands, Sweeps
+from tests.causes.random_runs import judge
+from tests.timing.separate_runs import prepare
 
 pytestmark = pytest.mark.slow
 
@@ -37,20 +40,19 @@ def list_keys(row):
     return [band.outcome.says.key.partition(".")[2] for band in row.bands]
 
 
-def test_the_command_prints_the_bands_of_a_cut(capsys):
+def test_the_command_prints_the_bands_of_a_cut(capsys, transcript):
+    sweep = prepare(judge(CUT.read_text(encoding="utf-8")), "isolate S1")
+    finish(sweep.fill())
+    changed, raft = sweep.rows
+    assert list_keys(changed) == ["lost_write", "acknowledged"]
+    assert list_keys(raft) == ["retried", "survives_before_retry", "acknowledged"]
+    assert not changed.is_sample
+    assert not raft.is_sample
     assert main(["run", str(CUT), "--timing", "78"]) == 0
-    printed = capsys.readouterr().out
-    assert [" ".join(line.split()) for line in printed.splitlines() if line.startswith(" ")] == [
-        "2.553s 4.044s Harm: The client gets OK, but x = 2 is lost.",
-        "4.044s 5.553s The client gets OK, and x = 2 survives. [Border: S2 got x = 2.]",
-        "2.553s 4.044s The first attempt is dropped. Only the client's retry writes x = 2.",
-        "4.044s 4.479s x = 2 survives without an OK. Only the retry gets one. [Border: S2 got x = 2.]",
-        "4.479s 5.553s The client gets OK, and x = 2 survives. [Border: S1 marked index 3 as committed.]",
-    ]
-    assert printed.count("every gap between two events") == 2
+    transcript.add(capsys.readouterr().out)
 
 
-def test_a_crash_between_the_request_and_its_answer_appends_twice():
+def test_a_crash_between_the_request_and_its_answer_appends_twice(transcript):
     sweep = prepare(judge(CRASH.read_text(encoding="utf-8")), "crash S1")
     (changed, raft), work = sweep.rows, sweep.fill()
     assert len(list(islice(work, 700))) == 700
@@ -61,7 +63,7 @@ def test_a_crash_between_the_request_and_its_answer_appends_twice():
         (3_752_684, "ran_twice"),
         (4_478_888, None),
     ]
-    assert changed.bands[1].border == "c1 asked to append 2 to x."
+    transcript.add(changed.bands[1].border)
     assert list_keys(raft) == ["retried", "survives_before_retry", "acknowledged"]
     assert not changed.is_sample
 
@@ -90,24 +92,25 @@ def test_a_drag_of_several_servers_is_one_action():
 
 
 @pytest.mark.parametrize(
-    ("script", "subject"),
+    ("script", "kind"),
     [
-        ("client c1 put x 1; run 100ms; crash S1; run 9s", "the request to write x = 1"),
-        ("client c1 put x 1; run 9s; crash S1", "the election for term 2"),
-        ("client c1 put x 1; run 100ms; timeout S2", "the election for term 2"),
-        ("isolate S3; run 9s; client c1 put x 1; run 2s; crash S2", "the request to write x = 1"),
-        ("remove S3; run 100ms; crash S1", "the change to the configuration S1 and S2"),
+        ("client c1 put x 1; run 100ms; crash S1; run 9s", "request"),
+        ("client c1 put x 1; run 9s; crash S1", "election"),
+        ("client c1 put x 1; run 100ms; timeout S2", "election"),
+        ("isolate S3; run 9s; client c1 put x 1; run 2s; crash S2", "request"),
+        ("remove S3; run 100ms; crash S1", "change"),
     ],
 )
-def test_the_default_subject_is_the_one_under_way_or_closest(script, subject):
+def test_the_default_subject_is_the_one_under_way_or_closest(script, kind, transcript):
     run = judge(START + script)
-    assert finish(list_subjects(run, list_gestures(run)[-1][-1].position))[0].name == subject
+    transcript.add(name := finish(list_subjects(run, list_gestures(run)[-1][-1].position))[0].name)
+    assert name.key == f"sweeps.{kind}"
 
 
 def test_a_request_nearby_is_preferred_to_an_election_that_has_yet_to_begin():
     run = judge(f"{START}isolate S1; run until max_term = 2; run 1ms; client c1 put x 1 to=S1; run 1s")
     request, election, *_ = finish(list_subjects(run, list_gestures(run)[-2][-1].position))
-    assert (request.name, election.term) == ("the request to write x = 1", 2)
+    assert (request.name.key, election.term) == (Sweeps.request.key, 2)
     assert election.start_us < request.start_us
 
 
@@ -120,7 +123,7 @@ def test_a_crash_through_a_joint_change():
 def test_an_action_that_starts_a_timer_is_only_sampled():
     row = fill("cluster S1 S2 S3 seed=3 timing=classroom; run 2s; timeout S3; run 1s", "timeout S3")
     assert row.is_sample
-    assert row.bands[0].outcome.says == "S3 wins the election for term 1."
+    assert row.bands[0].outcome.says == Bands.elected(server="S3", term=1)
 
 
 def test_a_move_into_a_settle_waits_for_its_end():
@@ -146,19 +149,11 @@ def test_the_command_takes_another_subject(capsys, tmp_path):
     (script := tmp_path / "crash.raft").write_text("cluster S1 S2 S3; timeout S1; client c1 put x 1; crash S3")
     assert main(["run", str(script), "--timing", "3", "--subject", "1"]) == 0
     printed = capsys.readouterr().out
-    assert "S1 wins the election for term 1." in printed
-    assert "--subject: 2 (the request to write x = 1)" in printed
+    assert Bands.elected(server="S1", term=1) in printed
+    assert f"--subject: 2 ({Sweeps.request(Requests.put(key='x', value='1'))})" in printed
 
 
-@pytest.mark.parametrize(
-    ("options", "error"),
-    [
-        ("--timing 77", "78 (isolate S1)"),
-        ("--timing 999", "its events are 1 to 129"),
-        ("--timing 78 --subject 5", "63 (the request to write x = 2)"),
-        ("--subject 63", "--subject needs --timing"),
-    ],
-)
-def test_the_command_says_which_events_it_takes(capsys, options, error):
+@pytest.mark.parametrize("options", ["--timing 77", "--timing 999", "--timing 78 --subject 5", "--subject 63"])
+def test_the_command_says_which_events_it_takes(capsys, options, transcript):
     assert main(["run", str(CUT), *options.split()]) == 2
-    assert error in capsys.readouterr().err
+    transcript.add(capsys.readouterr().err.replace(str(CUT), "FILE"))

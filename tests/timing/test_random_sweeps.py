@@ -9,7 +9,8 @@ import pytest
 from raft_core.causes.work import finish
 from raft_core.timing.subjects import list_subjects
 from raft_core.timing.sweep import Sweep, list_gestures
-from tests.timing.separate_runs import SeparateRun, judge, random_script
+from tests.causes.random_runs import judge
+from tests.timing.separate_runs import SeparateRun, random_script
 from tools.environment import ROOT
 
 RANDOM_MOMENTS = 3

@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING
 
 from app.local_cluster.layout import ClusterError
 from raft_core.ids import SERVER_NAMES
-from raft_core.sim.intervention import CutLink, HealEverything, HealLink, Isolate, Partition
 
 if TYPE_CHECKING:
     from raft_core.script import Action
@@ -48,6 +47,9 @@ class Links:
 
     def after(self, action: Action, names: Sequence[str]) -> Links:
         """Return the state after `cut`, `isolate`, `partition` or `heal`. Raises ClusterError."""
+        # Each server imports this module, and the simulator would take a quarter of its start-up time.
+        from raft_core.sim.intervention import CutLink, HealEverything, HealLink, Isolate, Partition
+
         if isinstance(action, HealEverything):
             return Links()
         cut: set[tuple[str, str]] = set()

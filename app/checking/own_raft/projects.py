@@ -19,6 +19,8 @@ MAX_DEPTH: Final = 2
 """The depth of a starter's deepest folder. Looking further up could find, and run, somebody else's project."""
 CARGO_METADATA: Final = ("cargo", "metadata", "--no-deps", "--format-version", "1")
 _BINARY: Final = "my-raft.exe" if sys.platform == "win32" else "my-raft"
+_QUICK_JVM: Final = "-XX:TieredStopAtLevel=1"
+"""Turns off the optimizing compiler, which costs a short-lived process more time than it saves."""
 
 
 class Language(NamedTuple):
@@ -36,8 +38,8 @@ LANGUAGES: Final = {
     "java": Language(
         ("Main.java",),
         # With a class path that doesn't exist, javac can't take an earlier class file in place of a source.
-        ("javac", "-d", "build", "-cp", "no-classes", "-sourcepath", ".", "Main.java"),
-        ("java", "-XX:TieredStopAtLevel=1", "-cp", "build", "Main"),
+        ("javac", f"-J{_QUICK_JVM}", "-d", "build", "-cp", "no-classes", "-sourcepath", ".", "Main.java"),
+        ("java", _QUICK_JVM, "-cp", "build", "Main"),
     ),
     "rust": Language(
         ("Cargo.toml", "src/protocol*"),

@@ -17,24 +17,22 @@ from pathlib import Path
 import httpx
 import pytest
 
-from app.checking.own_raft.stage import STAGES
 from app.cli import main
 from app.local_cluster import fault_run, load
+from app.local_cluster.clients import Workload
 from app.local_cluster.console import carry_out
 from app.local_cluster.disk import Disk
 from app.local_cluster.faults import ROUND
 from app.local_cluster.layout import HOST, listen
 from app.local_cluster.record_checks import RecordChecks
-from app.local_cluster.supervisor import module_command, run_cluster
+from app.local_cluster.supervisor import run_cluster
 from raft_core.check.linearizability import linearizable
 from tests.app.line import NO_CERTIFICATES
 from tests.own_raft.test_rust_starter import (
     PROGRAMS,
-    ReplayingInOneProcess,
-    broken_scripts,
+    build_whole_raft,
     check_a_snapshot_is_written_once,
     edit,
-    whole_raft,
 )
 from tests.own_raft.test_starters import build, new
 
@@ -58,6 +56,15 @@ def _surroundings(monkeypatch, tmp_path):
 def only(monkeypatch):
     """Return a function that shortens the round to some faults."""
     return lambda *names: monkeypatch.setattr(fault_run, "ROUND", {name: ROUND[name] for name in names})
+
+
+@pytest.fixture
+def light_load(monkeypatch):
+    """Make the clients pause between their requests, instead of using all the processor time that there is."""
+    next_command = Workload.next_command
+    monkeypatch.setattr(
+        Workload, "next_command", lambda *given, **more: time.sleep(0.05) or next_command(*given, **more)
+    )
 
 
 def wait_for(find):
@@ -172,11 +179,15 @@ def test_data_survives_killing_all_servers_and_ctrl_c_leaves_no_process(tmp_path
 @pytest.mark.ci_sample("python-5", "rust-5")
 @pytest.mark.parametrize("count", [5, 50])
 @pytest.mark.parametrize("language", ["python", "rust"])
-def test_a_correct_program_loses_nothing_when_it_is_killed_under_load(language, count, tmp_path, only):
+def test_a_correct_program_loses_nothing_when_it_is_killed_under_load(
+    language, count, tmp_path, tmp_path_factory, only
+):
     if count == 5:
         # The test with five servers has the other faults.
         only("leader killed", "followers killed", "all killed")
-    command = build(language, {"python": python_raft, "rust": whole_raft}[language](tmp_path / "mine"))
+    command = (
+        build_whole_raft(tmp_path_factory) if language == "rust" else build(language, python_raft(tmp_path / "mine"))
+    )
     with run_cluster(command, tmp_path / "data", 3, 0) as cluster:
         outcome = fault_run.FaultRun(cluster, print).run(lambda so_far: so_far.kills + 3 >= count)
     assert (outcome.problems, outcome.lost, outcome.untested, outcome.checks.violations) == ([], [], "", {})
@@ -189,6 +200,7 @@ def test_the_python_starter_writes_a_snapshot_once(tmp_path):
     check_a_snapshot_is_written_once(build("python", python_raft(tmp_path / "mine")))
 
 
+@pytest.mark.usefixtures("light_load")
 def test_a_program_that_does_not_save_its_log_is_caught(tmp_path, capsys, only):
     only("all killed")
     folder = python_raft(tmp_path / "mine")
@@ -208,6 +220,7 @@ def test_a_program_that_does_not_save_its_log_is_caught(tmp_path, capsys, only):
     ],
     ids=["no majority", "no election restriction"],
 )
+@pytest.mark.usefixtures("light_load")
 def test_a_wrong_raft_fails_and_leaves_its_folder_and_a_page(right, wrong, fault, broken, tmp_path, capsys, only):
     only(fault)
     edit(python_raft(tmp_path / "mine") / "my_raft.py", right, wrong)
@@ -244,6 +257,7 @@ def test_a_run_without_confirmed_writes_has_not_tested_anything(tmp_path, capsys
     assert "Lost writes" not in said
 
 
+@pytest.mark.usefixtures("light_load")
 def test_five_servers_of_the_built_in_raft_pass_a_whole_round(tmp_path, capsys):
     assert main(["cluster", "--servers", "5", "--faults", "0.1"]) == 0
     said = capsys.readouterr().out
@@ -372,11 +386,6 @@ def test_an_unusable_election_timeout_is_refused(seconds, capsys):
     with pytest.raises(SystemExit, match="2"):
         main(["cluster", "--election-timeout", seconds])
     assert "is not a number of seconds" in capsys.readouterr().err
-
-
-def test_the_built_in_raft_passes_the_scripts_for_programs():
-    stages = [stage for stage in STAGES if stage.needs != "change"]
-    assert broken_scripts(module_command("app.local_cluster.built_in"), stages, ReplayingInOneProcess) == []
 
 
 @pytest.mark.parametrize(

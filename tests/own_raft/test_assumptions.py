@@ -24,9 +24,9 @@ from raft_core.script import parse, run
 from tests.own_raft.assumptions import FREEDOMS, WITHHELD
 from tests.own_raft.faults import fault, on_starter
 from tests.own_raft.features import USUAL
+from tests.own_raft.scripts import SEED, check_only_the_wrong_one_fails, failure, script
 from tests.own_raft.sweep import LIBRARY, MAX_UNTESTED, PLAIN, judge_correct
-from tests.own_raft.test_situations import failure, script
-from tests.own_raft.test_sweep import FAULTS, SEED
+from tests.own_raft.test_sweep import FAULTS
 from tools.environment import ROOT
 
 SCRIPTS = ROOT / "tests/cases/capstone"
@@ -77,10 +77,8 @@ def test_a_design_passes_with_few_checks_untested(design):
 
 @pytest.mark.parametrize("feature", TIMERS)
 def test_no_way_of_keeping_time_hides_a_leader_that_counts_old_replies(feature):
-    design, check = with_feature(feature), script("an old answer does not count")
-    correct = try_once(design.build(), *check, SEED)
-    assert (correct.broken, correct.unmet) == (None, "")
-    assert try_once(design.build(FAULTS["believes_old_acks"]), *check, SEED).broken
+    design, check = with_feature(feature), "an old answer does not count"
+    check_only_the_wrong_one_fails(design.build(), design.build(FAULTS["believes_old_acks"]), check)
 
 
 @pytest.mark.parametrize("feature", TIMERS)
@@ -181,10 +179,8 @@ def test_a_check_that_shares_the_first_point_and_is_switched_off_costs_no_other_
 
 @pytest.mark.parametrize("feature", ["sends only on ticks", "reads only on ticks"])
 def test_a_pre_vote_that_waits_for_ticks_hides_no_mistake(feature):
-    design, check = LIBRARY._replace(features=(*LIBRARY.features, feature)), script("a vote restarts")
-    correct = try_once(design.build(), *check, SEED)
-    assert (correct.broken, correct.unmet) == (None, "")
-    assert try_once(design.build(FAULTS["vote_restarts_no_timer"]), *check, SEED).broken
+    design, check = LIBRARY._replace(features=(*LIBRARY.features, feature)), "a vote restarts"
+    check_only_the_wrong_one_fails(design.build(), design.build(FAULTS["vote_restarts_no_timer"]), check)
 
 
 def test_each_stage_draws_its_own_schedules(monkeypatch):

@@ -14,9 +14,9 @@ from raft_core.check.texts import Found
 from raft_core.programs import failures
 from tests.own_raft import test_wrong_step as on_starter
 from tests.own_raft.faults import fault
+from tests.own_raft.scripts import SEED, failure, script
 from tests.own_raft.sweep import PLAIN, has_false_cause
-from tests.own_raft.test_situations import failure, script
-from tests.own_raft.test_sweep import FAULTS, SEED
+from tests.own_raft.test_sweep import FAULTS
 from tools.raft_mutation import load_designs
 
 pytestmark = pytest.mark.slow

@@ -23,9 +23,9 @@ from raft_core.programs.reference import Reference
 from tests.own_raft.designs import DESIGNS as VARIATIONS
 from tests.own_raft.faults import source
 from tests.own_raft.in_process import InProcessCluster
+from tests.own_raft.scripts import SEED, failure, script
 
 PROGRAMS = Path(__file__).parent / "programs"
-SEED = 1001
 SENDS_MORE = (
     "            self.advance()\n",
     "            self.advance()\n            if self.next[sender] <= self.last(): self.replicate(sender)\n",
@@ -109,9 +109,8 @@ def first_failure(text, stage, check=None):
 @pytest.mark.parametrize("mistake", MISTAKES)
 @pytest.mark.slow
 def test_a_mistake_fails_its_script_and_the_cause_is_a_call_of_its_handler(mistake, design):
-    changes, (stage_name, script, message, rule) = MISTAKES[mistake]
-    [stage] = [stage for stage in STAGES if stage.name == stage_name]
-    [scene] = [scene for scene in scenes(stage_name) if scene.name == script]
+    changes, (stage_name, name, message, rule) = MISTAKES[mistake]
+    stage, scene = script(name, stage_name)
     with SourceProcesses(student(*DESIGNS[design], *changes), Timeouts()) as program:
         broken = try_once(program, stage, scene, SEED).broken
         if (mistake, design) == ("counts old terms", "no-op"):
@@ -237,9 +236,8 @@ KEEPS_NEXT_INDEX = ("            self.next[sender] = self.match[sender] + 1\n", 
     ids=["never raised", "one too low", "wrong initial matchIndex"],
 )
 def test_the_messages_lead_to_a_wrong_next_index_or_match_index(changes, check, evidence):
-    [scene] = [scene for scene in scenes("replication") if scene.name == check]
     with SourceProcesses(student(*changes), Timeouts()) as program:
-        failed = of_scene(program, STAGES[2], scene, try_once(program, STAGES[2], scene, SEED).broken)
+        failed = failure(program, check)
     assert evidence in failed.cause.says
     assert json.loads(failed.log.splitlines()[failed.cause.step])["receive"]["type"] == "AppendEntriesReply"
 
@@ -247,7 +245,7 @@ def test_the_messages_lead_to_a_wrong_next_index_or_match_index(changes, check, 
 @pytest.mark.slow
 def test_an_endless_exchange_ends_a_check_early_but_fails_no_stage_before_replication():
     text = student(*BATCHES, *KEEPS_NEXT_INDEX, *SENDS_MORE)
-    [scene] = [scene for scene in scenes("replication") if scene.name == "a follower catches up on a long log"]
+    _, scene = script("a follower catches up on a long log")
     with SourceProcesses(text, Timeouts()) as program:
         broken = try_once(program, STAGES[2], scene, SEED).broken
         assert "more than 100 messages within a second with prevLogIndex 0" in broken.finding.says

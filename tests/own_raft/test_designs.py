@@ -16,10 +16,10 @@ from raft_core.programs.moment import ProgramError, ProgramState
 from tests.own_raft.designs import DESIGNS, HEARTBEAT_PACE, ONE_ENTRY, batches_of, hides
 from tests.own_raft.faults import FAULTS, WHOLE, fault, source
 from tests.own_raft.in_process import InProcessCluster
+from tests.own_raft.scripts import SEED, STAGE_BY_NAME, script
 from tests.own_raft.sweep import profile_of
 
 NAMES = [stage.name for stage in STAGES]
-SEED = 1001
 RUNS = 20
 SLOW_DESIGNS = ("applies_later", "sends_only_with_heartbeats", "own_timer_names")
 
@@ -53,8 +53,7 @@ def test_correct_design_passes(each) -> None:
 @pytest.mark.slow
 def test_the_slowest_design_catches_up_on_the_long_log() -> None:
     program = InProcessCluster(source(fault("slowest", "", *HEARTBEAT_PACE, *ONE_ENTRY)))
-    [scene] = [scene for scene in scenes("replication") if "long log" in scene.name]
-    assert try_once(program, STAGES[2], scene, SEED).broken is None
+    assert try_once(program, *script("long log"), SEED).broken is None
 
 
 @pytest.mark.slow
@@ -86,8 +85,8 @@ def test_schedules_skip_what_a_program_does_not_reveal(name: str, lacks: set[str
 @pytest.mark.slow
 def test_schedules_use_nothing_that_a_later_stage_teaches(name: str) -> None:
     program = design(name)
-    assert schedules_break(program, STAGES[NAMES.index("replication")], 1, range(8)) is None
-    assert schedules_break(program, STAGES[NAMES.index("snapshots")], 1, range(8)) is not None
+    assert schedules_break(program, STAGE_BY_NAME["replication"], 1, range(8)) is None
+    assert schedules_break(program, STAGE_BY_NAME["snapshots"], 1, range(8)) is not None
 
 
 def test_program_without_a_disk_passes_the_last_stage_without_crashes() -> None:
@@ -99,7 +98,7 @@ def test_program_without_a_disk_passes_the_last_stage_without_crashes() -> None:
 def test_fault_is_found_without_a_log_or_a_vote(name: str, stage: str) -> None:
     [changes] = [each.changes for each in FAULTS if each.name == name]
     hidden = fault(name, stage, *[text for change in changes for text in change], *hides("log", "vote", "commit"))
-    program, found = InProcessCluster(source(hidden)), STAGES[NAMES.index(stage)]
+    program, found = InProcessCluster(source(hidden)), STAGE_BY_NAME[stage]
     fixed = [scene for scene in scenes(stage) if scene.is_fixed and "log" not in scene.needs]
     assert any(try_once(program, found, scene, SEED).broken for scene in fixed)
 
@@ -140,6 +139,6 @@ class Erratic(InProcessCluster):
 @pytest.mark.slow
 def test_inconsistent_reports_give_findings_and_no_exceptions() -> None:
     """An early stage runs on after violations that it does not judge, so the checkers see the most nonsense there."""
-    stage = replace(STAGES[NAMES.index("membership")], judges=frozenset({"program"}))
+    stage = replace(STAGE_BY_NAME["membership"], judges=frozenset({"program"}))
     found = [schedules_break(Erratic(seed), stage, 1, range(seed, seed + 1)) for seed in range(RUNS)]
     assert any(found)

@@ -6,6 +6,7 @@ import pytest
 
 from app.checking.own_raft.typed_starters import find_project
 from tests.own_raft.test_grading import PROGRAMS, graded
+from tests.own_raft.test_rust_starter import edit
 from tests.own_raft.test_starters import build, elects
 from tests.own_raft.test_toolchains import autograder, needs_root
 from tools.environment import ROOT
@@ -19,6 +20,9 @@ pytestmark = [pytest.mark.slow, pytest.mark.parametrize("language", SOLUTIONS)]
 def project(tmp_path, language):
     shutil.unpack_archive(ROOT / "tests/golden/starters-88d0f181.zip", tmp_path)
     shutil.copy(PROGRAMS / "earlier_starters" / SOLUTIONS[language], tmp_path / language)
+    if language == "cpp":
+        # Optimizing takes most of the time of a build, and this Makefile has no variable for it.
+        edit(tmp_path / "cpp/Makefile", "-O2 -g", "-O0")
     return tmp_path / language
 
 

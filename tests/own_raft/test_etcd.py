@@ -12,6 +12,7 @@ from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.stage import STAGES, scenes
 from app.checking.own_raft.trial import scene_breaks, schedules_break
+from tests.own_raft.replays import replayed_at_end
 from tools.environment import ROOT
 from tools.packages import ETCD_LIBRARY
 
@@ -34,7 +35,7 @@ def etcd(tmp_path_factory: pytest.TempPathFactory) -> str:
 def failing(*command: str) -> list[str]:
     """Return the names of the scripts and stages that fail with one seed."""
     failed = []
-    with ProgramProcesses(command, Timeouts()) as processes:
+    with replayed_at_end(command) as processes:
         for stage in STAGES[1:]:
             if stage.needs and stage.needs not in processes.wants:
                 continue

@@ -13,6 +13,7 @@ from app.checking.own_raft.trial import COMPACTIONS_INTERVAL, scene_breaks, sche
 from app.checking.own_raft.verdict import of_scene
 from tests.own_raft.faults import FAULTS, IN_SAVING, SUBTLE, WHOLE, Fault, source
 from tests.own_raft.in_process import InProcessCluster
+from tests.own_raft.scripts import STAGE_BY_NAME, script
 
 SCHEDULES: Final = 300
 OTHER_SEEDS: Final = (2, 3, 4, 5)
@@ -38,14 +39,10 @@ SURE: Final = frozenset(
 """The faults that random schedules alone found with every seed tried (see `tests.own_raft.survey_faults`)."""
 
 
-def stage_of(fault: Fault) -> object:
-    return next(stage for stage in STAGES if stage.name == fault.stage)
-
-
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: fault.name)
 @pytest.mark.slow
 def test_fault_is_caught_by_its_stage(fault: Fault) -> None:
-    stage = stage_of(fault)
+    stage = STAGE_BY_NAME[fault.stage]
     program = InProcessCluster(source(fault))
     cheapest_first = sorted(scenes(stage.name), key=lambda scene: not scene.is_fixed)
     assert any(scene_breaks(program, stage, scene, (seed_of(1, 1),)) for scene in cheapest_first)
@@ -54,8 +51,7 @@ def test_fault_is_caught_by_its_stage(fault: Fault) -> None:
 @pytest.mark.parametrize("fault", SUBTLE + IN_SAVING, ids=lambda fault: fault.name)
 @pytest.mark.slow
 def test_a_script_finds_the_fault_and_leads_to_it(fault: Fault) -> None:
-    [stage], name = select(None, fault.stage, fault.check)
-    [scene] = [scene for scene in scenes(stage.name) if scene.name == name]
+    stage, scene = script(select(None, fault.stage, fault.check)[1], fault.stage)
     program = InProcessCluster(source(fault))
     broken = scene_breaks(program, stage, scene, (seed_of(1, 1),))
     assert broken is not None
@@ -67,21 +63,16 @@ def test_a_script_finds_the_fault_and_leads_to_it(fault: Fault) -> None:
 def test_schedules_take_snapshots_during_membership_changes(name: str) -> None:
     fault = next(fault for fault in SUBTLE if fault.name == name)
     program = InProcessCluster(source(fault))
-    broken = schedules_break(program, stage_of(fault), 1, range(1, SCHEDULES, COMPACTIONS_INTERVAL))
+    broken = schedules_break(program, STAGE_BY_NAME[fault.stage], 1, range(1, SCHEDULES, COMPACTIONS_INTERVAL))
     assert broken is not None
-    assert (broken.outcome.strategy, broken.finding.property in ("configuration", "commit_backing")) == (
-        "compactions",
-        True,
-    )
+    assert broken.outcome.strategy == "compactions"
+    assert broken.finding.property in ("configuration", "commit_backing")
 
 
 @pytest.mark.slow
 def test_message_flood_is_reported() -> None:
     fault = next(fault for fault in FAULTS if fault.name == "never_goes_back")
-    divided = next(scene for scene in scenes(fault.stage) if scene.name == "a minority waits")
-    broken = scene_breaks(InProcessCluster(source(fault)), stage_of(fault), divided, (seed_of(1, 1),))
-    assert broken is not None
-    assert broken.finding is not None
+    broken = scene_breaks(InProcessCluster(source(fault)), *script("a minority waits"), (seed_of(1, 1),))
     assert "it sent more than 5,000 messages within a second. The last one is {" in broken.finding.says
 
 
@@ -89,7 +80,7 @@ def test_message_flood_is_reported() -> None:
 @pytest.mark.parametrize("fault", [fault for fault in FAULTS if fault.name in SURE], ids=lambda fault: fault.name)
 def test_schedules_alone_find_the_fault_with_other_seeds(fault: Fault) -> None:
     program = InProcessCluster(source(fault))
-    assert all(schedules_break(program, stage_of(fault), seed, range(SCHEDULES)) for seed in OTHER_SEEDS)
+    assert all(schedules_break(program, STAGE_BY_NAME[fault.stage], seed, range(SCHEDULES)) for seed in OTHER_SEEDS)
 
 
 @pytest.mark.slow

@@ -7,20 +7,17 @@ import pytest
 from app.checking.own_raft.console import Console
 from app.checking.own_raft.report import document
 from app.checking.own_raft.running import StageReport
-from app.checking.own_raft.stage import STAGES, scenes
 from app.checking.own_raft.trial import try_once
-from app.checking.own_raft.verdict import of_scene
 from raft_core import ENGINE_VERSION
 from raft_core.script import parse, run
 from tests.own_raft.designs import HEARTBEAT_PACE, OWN_MESSAGES, PRE_VOTE, STICKY, batches_of
 from tests.own_raft.faults import NO_NOOP, PROBES, fault, source
 from tests.own_raft.in_process import InProcessCluster
+from tests.own_raft.scripts import SEED, check_only_the_wrong_one_fails, failure, script
 from tests.own_raft.test_causes import NO_OP, student
 from tests.own_raft.test_causes import run as run_check
 
-STAGE = STAGES[2]
-[SCENE] = [scene for scene in scenes(STAGE.name) if "by counting" in scene.name]
-SEED = 1001
+STAGE, SCENE = script("by counting")
 COUNTS_OLD_TERMS = (" and self.term_at(index) == self.term:", ":")
 COUNTS_AT_HEARTBEATS = (
     *("+ 1\n            self.advance_commit()\n", "+ 1\n"),
@@ -49,10 +46,8 @@ def program(*changes):
 @pytest.mark.parametrize("design", DESIGNS)
 @pytest.mark.slow
 def test_the_check_tells_the_mistake_from_the_correct_rule(design):
-    correct = try_once(program(*DESIGNS[design]), STAGE, SCENE, SEED)
-    assert (correct.broken, correct.unmet) == (None, "")
-    wrong = try_once(program(*DESIGNS[design], *COUNTS_OLD_TERMS), STAGE, SCENE, SEED)
-    assert wrong.broken.finding.property == "own_term_commit"
+    correct, wrong = program(*DESIGNS[design]), program(*DESIGNS[design], *COUNTS_OLD_TERMS)
+    assert check_only_the_wrong_one_fails(correct, wrong, SCENE.name).finding.property == "own_term_commit"
 
 
 def test_a_leader_that_sends_everything_is_caught_by_its_empty_requests():
@@ -63,7 +58,7 @@ def test_a_leader_that_sends_everything_is_caught_by_its_empty_requests():
 
 def test_a_long_backlog_is_printed_briefly_and_saved_whole():
     wrong = program(*batches_of(64), *COUNTS_OLD_TERMS)
-    check = of_scene(wrong, STAGE, SCENE, try_once(wrong, STAGE, SCENE, SEED).broken)
+    check = failure(wrong, SCENE.name)
     printed = "\n".join(Console((), (), None).failure(STAGE, check))
     assert printed.count("client c1 put y") == 1
     assert "The 2 lines above run 70 times" in printed

@@ -8,6 +8,7 @@ import os
 import shutil
 import subprocess
 import sys
+import tempfile
 import zipfile
 from pathlib import Path
 from typing import Any
@@ -18,6 +19,7 @@ from app.checking.own_raft.stage import STAGES
 from app.cli import main
 from app.learning.judging.rubric import read_rubric
 from app.teaching.grading.stages import SCHEDULES, assignment_of_stages, checks_of, grade_report
+from tests import run_cache
 
 PROGRAMS = Path(__file__).parent / "programs"
 NOSY = """
@@ -135,22 +137,36 @@ def test_reports_are_graded_in_every_format(tmp_path: Path, capsys: pytest.Captu
     assert "S1 errs." in (tmp_path / "pages" / "ben.html").read_text(encoding="utf-8")
 
 
+def packaged(folder: Path, *options: str) -> zipfile.ZipFile:
+    out = folder / "autograder.zip"
+    assert main(["grade-package", "--program", *options, "--out", str(out)]) == 0
+    return zipfile.ZipFile(io.BytesIO(out.read_bytes()))
+
+
 def unpacked(folder: Path, *options: str) -> Path:
     """Build the autograder and unpack it as Gradescope does."""
-    out, source = folder / "autograder.zip", folder / "source"
-    assert main(["grade-package", "--program", *options, "--out", str(out)]) == 0
-    with zipfile.ZipFile(io.BytesIO(out.read_bytes())) as archive:
-        archive.extractall(source)
+    packaged(folder, *options).extractall(source := folder / "source")
     source.chmod(0o700)
     return source
 
 
+def keep_code(source: Path) -> Path:
+    """Copy an autograder to a folder that lasts for the whole run, and where Python may cache its bytecode."""
+    return shutil.copytree(source, Path(tempfile.mkdtemp(dir=run_cache.FOLDER), "source"))
+
+
+def run_autograder(source: Path, *arguments: Path | str) -> subprocess.CompletedProcess[str]:
+    """Run `grade.py`. All autograders for programs have the same code, so one copy of it is compiled for all tests."""
+    code = run_cache.shared_by_processes(keep_code, lambda _: "programs")(source)
+    command = [sys.executable, "-I", "-S", code / "grade.py", *arguments]
+    return subprocess.run(command, cwd=source, check=False, capture_output=True, text=True)
+
+
 def graded(source: Path, submission: Path) -> dict[str, Any]:
     results = source.parent / "results.json"
-    command = [sys.executable, "-I", "-S", "-B", "grade.py", str(source), str(submission), "none", str(results)]
-    subprocess.run(command, cwd=source, check=True, capture_output=True)
-    document: dict[str, Any] = json.loads(results.read_text(encoding="utf-8"))
-    return document
+    done = run_autograder(source, source, submission, "none", results)
+    assert done.returncode == 0, done.stderr
+    return json.loads(results.read_text(encoding="utf-8"))
 
 
 @pytest.mark.slow
@@ -174,7 +190,7 @@ def test_gradescope_builds_and_sandboxes_the_program(tmp_path: Path) -> None:
 def test_package_installs_the_language_and_validates_options(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    assert "cargo" in (unpacked(tmp_path, "--language", "rust") / "setup.sh").read_text(encoding="utf-8")
+    assert "cargo" in packaged(tmp_path, "--language", "rust").read("setup.sh").decode()
     assert main(["grade-package", "--program"]) == 2
     assert main(["grade-package", "--program", "--language", "go", "--key", "signing.key"]) == 2
     assert "takes no lesson, roster or key" in capsys.readouterr().err

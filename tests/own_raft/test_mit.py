@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+from collections.abc import Container
 from pathlib import Path
 
 import pytest
@@ -113,14 +114,15 @@ def lab(folder: Path, *changes: dict[str, str], package: str = "raft") -> Path:
     return folder
 
 
-def failures(command: tuple[str, ...], *stages: str) -> dict[str, str]:
-    """Run each script of the stages once, and return the failures by name."""
+def failures(command: tuple[str, ...], *stages: str, only: Container[str] = ()) -> dict[str, str]:
+    """Run each script of the stages once, or `only` some of them, and return the failures by name."""
     with ProgramProcesses(command, Timeouts()) as processes:
         tried = {
             scene.name: try_once(processes, stage, scene, seed_of(1, 1))
             for stage in STAGES
             if stage.name in stages
             for scene in scenes(stage.name)
+            if not only or scene.name in only
         }
     assert sum(bool(each.unmet) for each in tried.values()) <= len(tried) // 10
     return {name: str(each.broken) for name, each in tried.items() if each.broken is not None}
@@ -216,10 +218,14 @@ class TestWithGo:
             ),
             "\timage               []byte": "\timage, saved []byte",
         }
-        failed = failures(build(lab(tmp_path, mistakes)).command, "replication", "snapshots")
-        assert "own_term_commit" in failed["an entry of an old term is not committed by counting"]
-        assert "a late request removes nothing" in failed
-        assert "Pass the current snapshot to every Save" in failed["a restart from a snapshot"]
+        rules = {
+            "an entry of an old term is not committed by counting": "own_term_commit",
+            "a late request removes nothing": "",
+            "a restart from a snapshot": "Pass the current snapshot to every Save",
+        }
+        failed = failures(build(lab(tmp_path, mistakes)).command, "replication", "snapshots", only=rules)
+        for name, rule in rules.items():
+            assert rule in failed[name]
 
     def test_deadlock_names_the_waiting_lines_and_unknown_state_is_not_guessed(self, tmp_path, capsys):
         relock = "r.Log = append(r.Log, Entry{term, command})"

@@ -17,9 +17,9 @@ from app.cli.test_program import failed_run
 from raft_core.programs.account import account_of
 from raft_core.script import parse, run
 from tests.own_raft.faults import IN_FEATURES, fault
+from tests.own_raft.scripts import SEED, failure, script
 from tests.own_raft.sweep import LIBRARY, PLAIN
-from tests.own_raft.test_situations import failure, script
-from tests.own_raft.test_sweep import FAULTS, SEED
+from tests.own_raft.test_sweep import FAULTS
 
 TICKING = PLAIN._replace(features=("probes", "one ticking timer"))
 TICK = "        self.left = {name: left - "
@@ -77,16 +77,11 @@ def test_a_snapshot_of_another_term_is_blamed_and_not_the_tick_that_applies():
     assert "Only a log that has the same index and term may be kept" in check.cause.says
 
 
-def test_a_commit_on_a_tick_is_compared_with_the_replies():
-    counts_sent = "else self.match.get(server, 0) for", "else self.next.get(server, 1) - 1 for"
-    check = failure(TICKING.build(changed(*COMMITS_ON_TICKS, *counts_sent)), "half of the servers")
-    assert "had its tick timer expire. Your program's commitIndex is" in check.cause.says
-
-
-def test_why_compares_a_commit_on_a_tick_too():
+def test_a_commit_on_a_tick_is_compared_with_the_replies_in_the_report_and_by_why():
     counts_sent = "else self.match.get(server, 0) for", "else self.next.get(server, 1) - 1 for"
     program = TICKING.build(changed(*COMMITS_ON_TICKS, *counts_sent))
     check = failure(program, "half of the servers")
+    assert "had its tick timer expire. Your program's commitIndex is" in check.cause.says
     outcome = run(parse(check.script, "found"), players=program)
     timeline, branch, position = outcome.session.timeline, outcome.branch, check.step.position
     worlds = [timeline.world(branch, each) for each in (position - 1, position)]

@@ -8,6 +8,7 @@ import signal
 import subprocess
 import sys
 from functools import partial
+from pathlib import Path
 
 import pytest
 
@@ -16,7 +17,7 @@ from app.checking.own_raft.reported_lines import locate_reported
 from app.checking.own_raft.wrong_step import WrongStep
 from app.cli import main
 from tests.own_raft.test_causes import first_failure, student
-from tests.own_raft.test_starters import new, skip_without_compiler
+from tests.own_raft.test_starters import JAVAC, new, skip_without_compiler
 from tools.environment import ROOT
 
 pytestmark = pytest.mark.slow
@@ -31,6 +32,8 @@ posix_only = pytest.mark.skipif(sys.platform == "win32", reason="needs POSIX sig
 def project(tmp_path, monkeypatch, capsys):
     monkeypatch.setenv("XDG_CACHE_HOME", str(tmp_path / "cache"))
     monkeypatch.setenv("PYTHONPATH", str(ROOT))
+    # The system's `python3` may be a version manager's script, which takes six times as long to start.
+    monkeypatch.setenv("PATH", str(Path(sys.executable).parent), prepend=os.pathsep)
     monkeypatch.chdir(new("python", tmp_path / "mine"))
     capsys.readouterr()
     return tmp_path / "mine"
@@ -89,7 +92,7 @@ def test_java_is_never_built_from_class_files_beside_the_sources(tmp_path):
         'class Raft { public String toString() { return "new"; } }', encoding="utf-8"
     )
     os.utime(source, (0, 0))
-    subprocess.run(["javac", "Raft.java"], cwd=tmp_path, check=True)
+    subprocess.run([*JAVAC.split(), "Raft.java"], cwd=tmp_path, check=True)
     (java := StudentProject.at(tmp_path)).build()
     assert subprocess.check_output(java.find_command(), cwd=tmp_path) == b"new"
     source.unlink()

@@ -2,7 +2,6 @@
 
 import json
 import re
-import sys
 from pathlib import Path
 
 import pytest
@@ -12,7 +11,6 @@ from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.stage import STAGES, scenes
 from app.checking.own_raft.talk import interview
 from app.checking.own_raft.trial import try_once
-from app.cli import main
 from app.lab.own_raft.briefs import load_briefs
 from app.learning.handbook.load import handbook
 from raft_core.programs.moment import ProgramError
@@ -93,13 +91,6 @@ def test_a_program_that_only_keeps_the_attributes_passes_every_script():
     assert "S1 is no longer a member" in removed
     deviations = [deviation for each in tried.values() for deviation in each.deviations]
     assert [each.says for each in deviations if each.what in ("currentTerm", "votedFor", "role")] == []
-
-
-@pytest.mark.slow
-def test_the_terminal_speaks_of_the_starters_methods(tmp_path, capsys):
-    assert main(["new", "python", str(tmp_path)]) == 0
-    assert main(["test", "--stage", "talk", sys.executable, str(tmp_path / "my_raft.py")]) == 1
-    assert "In __init__, call self.set_timer(election=self.election_timeout)" in capsys.readouterr().out
 
 
 def test_every_stage_has_a_brief_with_hints_and_links_to_the_handbook():

@@ -8,7 +8,7 @@ from typing import Final
 import pytest
 
 from app.checking.own_raft.attempt import FoundError
-from app.checking.own_raft.stage import STAGES, Stage, StageScript, scenes
+from app.checking.own_raft.stage import STAGES, StageScript, scenes
 from app.checking.own_raft.trial import play, scene_breaks
 from app.checking.own_raft.verdict import of_scene
 from raft_core.check import PROPERTIES, Finding
@@ -19,6 +19,7 @@ from raft_core.programs.reference import Reference
 from raft_core.programs.transcript import Transcript
 from raft_core.script import parse
 from tests.own_raft.in_process import InProcessCluster
+from tests.own_raft.scripts import script
 
 FIGURE_2: Final = (Path(__file__).parent / "programs" / "figure_2.py").read_text(encoding="utf-8")
 STEPS_DOWN: Final = "self.set_timer(heartbeat=None, election=self.election_timeout)"
@@ -44,11 +45,6 @@ def program(*changes: str) -> str:
     return text
 
 
-def stage_and_scene(stage: str, scene: str) -> tuple[Stage, StageScript]:
-    found = next(each for each in STAGES if each.name == stage)
-    return found, next(each for each in scenes(stage) if each.name == scene)
-
-
 def scene_of(text: str) -> StageScript:
     return StageScript("mine", text, parse(text, "mine.raft"), {})
 
@@ -67,14 +63,14 @@ def reference_on(source: str, text: str = DIVIDED, seed: int = 1) -> Reference:
 # With these seeds, a new leader is elected before it knows that the last entry is committed.
 @pytest.mark.parametrize(("scene", "seed"), [("a follower catches up", 1020), ("a minority waits", 1016)])
 def test_figure_2_is_enough_for_replication(scene: str, seed: int) -> None:
-    assert scene_breaks(InProcessCluster(FIGURE_2), *stage_and_scene("replication", scene), (seed,)) is None
+    assert scene_breaks(InProcessCluster(FIGURE_2), *script(scene), (seed,)) is None
 
 
 @pytest.mark.slow
 def test_timed_out_script_names_the_step_that_stopped_the_cluster() -> None:
     """A leader that steps down never restarts its election timer, so no election starts."""
     players = InProcessCluster(program(STEPS_DOWN, "pass"))
-    stage, scene = stage_and_scene("replication", "a follower catches up")
+    stage, scene = script("a follower catches up")
     broken = scene_breaks(players, stage, scene, (1001,))
     assert broken is not None
     check = of_scene(players, stage, scene, broken)
@@ -112,6 +108,6 @@ def test_script_for_a_crashed_program_is_parseable() -> None:
     scenario = parse("cluster S1 S2 S3", "mine.raft").scenario
     finding = Finding("program", 1, 0, (1,), "S1: it ended. Its last output on stderr:\nTraceback\n  File x")
     assert finding.property in PROPERTIES
-    script = script_of(Case(scenario, (), 1, "program"), Replay(finding, (), 1), "Found.")
-    assert "Traceback" not in script
-    parse(script, "found.raft")
+    text = script_of(Case(scenario, (), 1, "program"), Replay(finding, (), 1), "Found.")
+    assert "Traceback" not in text
+    parse(text, "found.raft")

@@ -6,12 +6,9 @@ import re
 import shutil
 import subprocess
 from pathlib import Path
-from unittest.mock import patch
 
 import pytest
 
-from app.checking.own_raft.process import Timeouts
-from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.reported_lines import locate_reported
 from app.checking.own_raft.stage import STAGES, scenes
 from app.checking.own_raft.trial import scene_breaks
@@ -21,7 +18,9 @@ from app.checking.own_raft.wrong_step import WrongStep
 from app.cli import main
 from raft_core.programs import failures
 from raft_core.programs.answer import AnswerFormatError, read_answer
+from tests.own_raft.replays import replayed_at_end
 from tests.own_raft.test_starters import CARGO_VARIABLES, build, new
+from tests.run_cache import shared_by_processes
 
 PROGRAMS = Path(__file__).parent / "programs"
 START = {"you": "S1", "servers": ["S1", "S2"], "election_timeout": [1, 2], "heartbeat": 1, "random": 1, "disk": {}}
@@ -42,28 +41,12 @@ def whole_raft(folder):
     return folder
 
 
-class ReplayingInOneProcess(ProgramProcesses):
-    """Checks determinism against one more process, instead of a new one for each server of each script."""
-
-    _replayer = None
-
-    def contradiction(self):
-        self._replayer = self._replayer or self._spawn()
-        with patch.object(self, "_spawn", lambda: self._replayer), patch.object(self._replayer, "end"):
-            return super().contradiction()
-
-    def rest(self):
-        if self._replayer is not None:
-            self._replayer.end()
-        super().rest()
-
-
-def broken_scripts(command, stages=STAGES, kind=ProgramProcesses, count=None):
+def broken_scripts(command, count=None):
     """Return the scripts that fail. Those with automatic timers take most of the time, and `count` limits them."""
-    with kind(command, Timeouts()) as processes:
+    with replayed_at_end(command) as processes:
         return [
             scene.name
-            for stage in stages
+            for stage in STAGES
             for scene in scenes(stage.name)
             if scene.is_fixed or scene in [each for each in scenes(stage.name) if not each.is_fixed][:count]
             if scene_breaks(processes, stage, scene, (1,))
@@ -86,9 +69,18 @@ def check_a_snapshot_is_written_once(command):
     assert "b" * 5_000 in writes[2]
 
 
-@pytest.fixture(scope="module")
+def build_whole_raft(tmp_path_factory):
+    """Return the command of a whole Raft, which the workers of a run share."""
+
+    def build_in_rust():
+        return build("rust", whole_raft(tmp_path_factory.mktemp("whole")))
+
+    return shared_by_processes(build_in_rust, lambda: "whole")()
+
+
+@pytest.fixture
 def whole(tmp_path_factory):
-    return build("rust", whole_raft(tmp_path_factory.mktemp("whole")))
+    return build_whole_raft(tmp_path_factory)
 
 
 @pytest.mark.slow

@@ -11,32 +11,23 @@ from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.profile import REASONS, Profile
 from app.checking.own_raft.report import document
 from app.checking.own_raft.running import RunPlan, StageRunner
-from app.checking.own_raft.stage import STAGES, quickest_first
+from app.checking.own_raft.stage import STAGES
 from app.checking.own_raft.trial import schedules_break, try_once
-from app.checking.own_raft.verdict import of_scene, of_schedule
+from app.checking.own_raft.verdict import of_schedule
 from raft_core.script import parse, run
 from tests.own_raft.designs import OWN_MESSAGES, hides
 from tests.own_raft.faults import fault, on_starter
 from tests.own_raft.features import USUAL, WITHOUT_TIMERS
+from tests.own_raft.scripts import SCRIPTS, SEED, check_only_the_wrong_one_fails, failure, script
 from tests.own_raft.sweep import LIBRARY, PLAIN, judge_correct, try_until_tested
 from tests.own_raft.test_causes import run as run_check
-from tests.own_raft.test_sweep import FAULTS, SEED
+from tests.own_raft.test_sweep import FAULTS
 
-SCRIPTS = quickest_first(STAGES)
 OWN_FORMAT = fault("", "", *OWN_MESSAGES)
-
-
-def script(words):
-    [found] = [(stage, scene) for stage, scene in SCRIPTS if words in scene.name]
-    return found
 
 
 def in_own_format(name):
     return FAULTS[name]._replace(changes=FAULTS[name].changes + OWN_FORMAT.changes)
-
-
-def failure(program, words):
-    return of_scene(program, *script(words), try_once(program, *script(words), SEED).broken)
 
 
 def test_every_script_names_its_event():
@@ -77,9 +68,7 @@ def test_a_check_whose_snapshot_never_arrives_has_not_passed():
     ],
 )
 def test_an_own_message_format_avoids_no_check(name, words):
-    correct = try_once(LIBRARY.build(OWN_FORMAT), *script(words), SEED)
-    assert (correct.broken, correct.unmet) == (None, "")
-    assert try_once(LIBRARY.build(in_own_format(name)), *script(words), SEED).broken
+    check_only_the_wrong_one_fails(LIBRARY.build(OWN_FORMAT), LIBRARY.build(in_own_format(name)), words)
 
 
 def test_an_event_that_the_program_hides_is_not_said_to_be_absent():

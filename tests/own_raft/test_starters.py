@@ -17,9 +17,10 @@ from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.stage import STAGES, scenes
 from app.checking.own_raft.system import find_program
 from app.checking.own_raft.talk import talk
-from app.checking.own_raft.trial import scene_breaks, try_once
+from app.checking.own_raft.trial import scene_breaks
 from app.cli import main
 from app.cli.new import languages
+from tests.own_raft.replays import replayed_at_end
 from tools.environment import ROOT
 
 MANUAL: Final = (ROOT / "docs/students/your-own-raft.md").read_text(encoding="utf-8")
@@ -98,16 +99,12 @@ def check_only_the_election_timer_is_missing(command: tuple[str, ...]) -> None:
     assert [check.name for check in checks if check.state == "failed"] == ["sets its election timer"]
 
 
-def elects(command: tuple[str, ...], *, replays: bool = True) -> None:
-    """Assert that a program passes the first two stages with one seed.
-
-    Without `replays`, only the first stage checks determinism, which saves starting new processes for each script.
-    """
-    with ProgramProcesses(command, Timeouts()) as processes:
+def elects(command: tuple[str, ...]) -> None:
+    """Assert that a program passes the first two stages with one seed."""
+    with replayed_at_end(command) as processes:
         assert {check.state for check in talk(processes, STAGES[0], scenes("talk")[0], 1)} == {"passed"}
         for scene in scenes("election"):
-            run = processes, STAGES[1], scene
-            assert not (scene_breaks(*run, (1,)) if replays else try_once(*run, 1).broken), scene.name
+            assert not scene_breaks(processes, STAGES[1], scene, (1,)), scene.name
 
 
 @pytest.mark.slow

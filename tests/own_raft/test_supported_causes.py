@@ -18,9 +18,9 @@ from raft_core.programs.moment import ProgramState
 from raft_core.settings import Settings
 from tests.own_raft.faults import fault, source
 from tests.own_raft.in_process import InProcessCluster
+from tests.own_raft.scripts import SEED, STAGE_BY_NAME, failure, script
 from tests.own_raft.sweep import PLAIN
-from tests.own_raft.test_situations import failure, script
-from tests.own_raft.test_sweep import FAULTS, SEED
+from tests.own_raft.test_sweep import FAULTS
 
 pytestmark = pytest.mark.slow
 REFUSES_WITHOUT_A_HINT = "match=self.before_term(before))", "match=self.before_term(before) or before)"
@@ -237,7 +237,7 @@ def test_a_scripts_rule_is_left_out_if_the_scripts_for_other_rules_show_the_same
     ids=["entries behind a snapshot", "entries dropped in a newer term"],
 )
 def test_a_damaged_log_is_blamed_before_what_follows_from_it(change, stage, cause):
-    wrong, [stage] = InProcessCluster(source(fault("", "", *change))), [each for each in STAGES if each.name == stage]
+    wrong, stage = InProcessCluster(source(fault("", "", *change))), STAGE_BY_NAME[stage]
     check = of_schedule(wrong, "", 1, schedules_break(wrong, stage, 1, range(200)), shrinks=False, stage=stage)
     assert cause in check.cause.says
 

@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import pytest
 
-from app.checking.own_raft.stage import STAGES, scenes
 from app.checking.own_raft.trial import try_once
 from tests.own_raft.in_process import InProcessCluster
+from tests.own_raft.scripts import SEED, check_only_the_wrong_one_fails, script
 from tests.own_raft.sweep import DESIGNS, LIBRARY, NEEDED_FEATURE, PLANTED, Design, judge_correct, judge_fault
 
-SEED = 1001
 FAULTS = {fault.name: fault for fault in (*PLANTED, *NEEDED_FEATURE)}
 HIDDEN_BY_A_DESIGN = [
     ("counts_old_terms", Design(8, True, "at once", "term"), "by counting"),
@@ -35,22 +34,17 @@ HIDDEN_BY_A_DESIGN = [
 ]
 
 
-@pytest.mark.parametrize(("name", "design", "script"), HIDDEN_BY_A_DESIGN, ids=[each[0] for each in HIDDEN_BY_A_DESIGN])
+@pytest.mark.parametrize(("name", "design", "words"), HIDDEN_BY_A_DESIGN, ids=[each[0] for each in HIDDEN_BY_A_DESIGN])
 @pytest.mark.slow
-def test_a_design_does_not_hide_a_fault(name, design, script):
-    [stage] = [stage for stage in STAGES if stage.name == FAULTS[name].stage]
-    [scene] = [scene for scene in scenes(stage.name) if script in scene.name]
-    correct = try_once(design.build(), stage, scene, SEED)
-    assert (correct.broken, correct.unmet) == (None, "")
-    assert try_once(design.build(FAULTS[name]), stage, scene, SEED).broken
+def test_a_design_does_not_hide_a_fault(name, design, words):
+    check_only_the_wrong_one_fails(design.build(), design.build(FAULTS[name]), words, FAULTS[name].stage)
 
 
 def test_going_back_only_to_the_commit_index_does_not_hide_a_fault():
-    [scene] = [scene for scene in scenes("persistence") if "no stale entry" in scene.name]
     text = LIBRARY.source(FAULTS["trusts_leader_commit"])
     bounded = text.replace('while index > self.snapshot["index"]', "while index > self.commit")
     assert bounded != text
-    assert try_once(InProcessCluster(bounded), STAGES[3], scene, SEED).broken
+    assert try_once(InProcessCluster(bounded), *script("no stale entry", "persistence"), SEED).broken
 
 
 def test_every_fault_can_be_planted_in_every_design():
@@ -72,14 +66,10 @@ def test_the_sweep_tells_harmful_from_harmless_and_correct():
 @pytest.mark.parametrize("name", ["trusts_leader_commit", "acks_whole_log"])
 @pytest.mark.slow
 def test_going_back_for_every_refusal_does_not_hide_a_fault(name, batch):
-    [scene] = [scene for scene in scenes("replication") if "repeated refusals" in scene.name]
     design = Design(batch, True, "at once", "one")
 
-    def attempt(fault):
+    def build(fault):
         text = design.source(fault).replace('elif reply["match"] + 1 < self.next[peer]:', "else:")
-        text = text.replace('reply["match"]) + 1', "self.next[peer] - 2) + 1")
-        return try_once(InProcessCluster(text), STAGES[2], scene, SEED)
+        return InProcessCluster(text.replace('reply["match"]) + 1', "self.next[peer] - 2) + 1"))
 
-    correct = attempt(None)
-    assert (correct.broken, correct.unmet) == (None, "")
-    assert attempt(FAULTS[name]).broken
+    check_only_the_wrong_one_fails(build(None), build(FAULTS[name]), "repeated refusals")

@@ -14,7 +14,7 @@ from app.teaching.autograders import program_autograder
 from app.teaching.autograders.build_files import adapt_build_files, missing_crates
 from app.teaching.autograders.toolchains import LANGUAGES
 from raft_core import ENGINE_VERSION
-from tests.own_raft.test_grading import graded, unpacked
+from tests.own_raft.test_grading import graded, packaged, run_autograder, unpacked
 from tests.own_raft.test_starters import new, skip_without_compiler
 
 needs_root = pytest.mark.skipif(sys.platform != "linux" or os.geteuid() != 0, reason="ONLY ROOT CAN USE THE SANDBOX")
@@ -92,7 +92,7 @@ def test_the_set_up_stops_unless_the_starter_builds_and_answers(tmp_path):
     command = last_line.replace("/autograder/source", str(source)).replace("python3", sys.executable).split()
     assert "Tell your students the version: Python 3." in subprocess.check_output(command, text=True)
     write(source, {"starter/protocol.py": "import a_missing_library"})
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    done = run_autograder(source, *command[-2:])
     assert done.returncode == 1
     assert "This image cannot grade programs" in done.stderr
     assert "a_missing_library" in done.stderr
@@ -101,10 +101,10 @@ def test_the_set_up_stops_unless_the_starter_builds_and_answers(tmp_path):
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.slow
 def test_given_packages_replace_the_newest_compiler(tmp_path, language):
-    usual = (unpacked(tmp_path, "--language", language) / "setup.sh").read_text(encoding="utf-8")
+    usual = packaged(tmp_path, "--language", language).read("setup.sh").decode()
     subprocess.run(["bash", "-n"], input=usual, text=True, check=True)
     assert ("apt-cache search" in usual) == (language != "python")
-    own = (unpacked(tmp_path, "--language", language, "--packages", "mine") / "setup.sh").read_text(encoding="utf-8")
+    own = packaged(tmp_path, "--language", language, "--packages", "mine").read("setup.sh").decode()
     assert "python3 mine\n" in own
     assert "apt-cache search" not in own
     assert "--check-starter" in own

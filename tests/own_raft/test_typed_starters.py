@@ -6,11 +6,9 @@ import re
 import shutil
 import subprocess
 import tomllib
-from functools import cache
 
 import pytest
 
-from app.checking.own_raft.processes import ProgramProcesses
 from app.checking.own_raft.project_briefs import project_briefs
 from app.checking.own_raft.typed_starters import TYPED_STARTERS, find_project
 from app.cli import main
@@ -18,7 +16,6 @@ from tests.own_raft.test_rust_starter import (
     PROGRAMS,
     START,
     TIMED_SCRIPTS,
-    ReplayingInOneProcess,
     broken_scripts,
     check_a_snapshot_is_written_once,
     edit,
@@ -34,6 +31,7 @@ from tests.own_raft.test_starters import (
     new,
     skip_without_compiler,
 )
+from tests.run_cache import shared_by_processes
 from tools.environment import ROOT
 
 BRIEFS = ROOT / "own_raft/briefs"
@@ -95,18 +93,17 @@ def write_raft(language, folder, source):
         edit(folder / "raft.hpp", "private:", "private:" + "".join(f"{result}{rest};" for result, rest in helpers))
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def whole_raft(tmp_path_factory):
-    """Return a function that provides the folder and the command of a whole Raft, built once for each language."""
+    """Return a function that provides the folder and the command of a whole Raft, built once in a run."""
 
-    @cache
     def build_once(language):
         folder = tmp_path_factory.mktemp(language)
         source = (PROGRAMS / RAFT[language].split("/")[-1]).read_text(encoding="utf-8")
         write_raft(language, edit_all(new(language, folder), SNAPSHOTS[language]), source)
         return folder, build(language, folder)
 
-    return build_once
+    return shared_by_processes(build_once, lambda language: language)
 
 
 def line_at(language, folder, number):
@@ -136,7 +133,7 @@ def check_a_crash_names_its_line(language, folder, command):
 @pytest.mark.parametrize("language", RAFT)
 def test_a_raft_elects_a_leader_keeps_any_text_and_names_the_line_of_a_crash(language, whole_raft):
     folder, command = whole_raft(language)
-    elects(command, replays=language != "java")
+    elects(command)
     check_any_text_survives_the_disk(command)
     check_a_crash_names_its_line(language, folder, command)
 
@@ -166,9 +163,7 @@ def test_a_failure_names_the_line(language, whole_raft, tmp_path, capsys):
 @pytest.mark.ci_sample(*(f"1-{language}" for language in RAFT))
 @TIMED_SCRIPTS
 def test_a_whole_raft_passes_every_script(language, whole_raft, count):
-    _, command = whole_raft(language)
-    kind = ReplayingInOneProcess if language == "java" else ProgramProcesses
-    assert broken_scripts(command, kind=kind, count=count) == []
+    assert broken_scripts(whole_raft(language)[1], count=count) == []
 
 
 @pytest.mark.slow

@@ -9,10 +9,9 @@ from app.checking.own_raft.in_process import SourceProcesses, starter_file
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.selection import select
 from app.checking.own_raft.source_lines import locate, locate_in_subprocess
-from app.checking.own_raft.stage import scenes
-from app.checking.own_raft.trial import try_once
-from app.checking.own_raft.verdict import heading_of, of_scene
+from app.checking.own_raft.verdict import heading_of
 from app.cli import main
+from tests.own_raft import scripts
 from tools.raft_mutation import Mutant, find_failure, generate_mutants, judge_step, load_designs
 
 CORRECT = load_designs()["batch"]
@@ -58,10 +57,8 @@ def slipped(right, wrong):
 
 
 def failure(source, check):
-    [stage], name = select(None, None, check)
-    [scene] = [scene for scene in scenes(stage.name) if scene.name == name]
     with SourceProcesses(source, Timeouts()) as program:
-        return of_scene(program, stage, scene, try_once(program, stage, scene, 1001).broken, shrinks=False)
+        return scripts.failure(program, select(None, None, check)[1], shrinks=False)
 
 
 def printed(folder, capsys, source, *options):
@@ -71,7 +68,7 @@ def printed(folder, capsys, source, *options):
     return capsys.readouterr().out
 
 
-@pytest.mark.parametrize("slip", [pytest.param(name, marks=[pytest.mark.slow] * ("batch" in name)) for name in SLIPS])
+@pytest.mark.parametrize("slip", SLIPS)
 @pytest.mark.slow
 def test_a_slip_leads_to_its_step_and_its_line(slip):
     change, (name, cause, line, breaks_rule) = SLIPS[slip]

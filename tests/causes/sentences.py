@@ -9,13 +9,13 @@ from raft_core import event as happened
 from raft_core.causes.alternative import play_alternative
 from raft_core.causes.harms import list_unsafe
 from raft_core.causes.moments import describe_action
+from raft_core.causes.texts import Counts
 from raft_core.causes.work import finish
 from raft_core.descriptions.table import tell
 from raft_core.machine import Command, in_short, name_request
 from raft_core.role import LEADER
 from tests.causes.claims import servers_in
-
-SHARE = re.compile(r"(\d+) of (\d+) (?:new |old )?voters? \((\d+) needed\)")
+from tests.phrases import list_parts
 
 
 @lru_cache(maxsize=2)
@@ -120,8 +120,14 @@ def check_election(said):
             assert (LEADER, values["term"]) not in [(node.role.kind, node.current_term) for node in nodes]
 
 
+def read_share(share):
+    """Return the count, the number of voters, and the number needed."""
+    voters = share.values["count"].values
+    return voters["count"], voters["total"], share.values["needed"]
+
+
 def check_counts(said):
-    shares = [tuple(map(int, each)) for each in SHARE.findall(said.answer.says)]
+    shares = [read_share(part) for part in list_parts(said.answer.says) if part.key == Counts.share.key]
     is_reached = all(count >= needed for count, _, needed in shares)
     if said.key in ("no_majority", "no_joint_majority"):
         assert not is_reached

@@ -30,38 +30,28 @@ def get(result: object, begin: int, end: int | None, client: str = "c2") -> dict
     return {"client": client, "op": "get", "key": "x", "result": result, "invoke_us": begin, "complete_us": end}
 
 
-def check(tmp_path: Path, lines: list[dict[str, Any]], *options: str) -> int:
-    path = tmp_path / "history.jsonl"
-    path.write_text("".join(json.dumps(line) + "\n" for line in lines), encoding="utf-8")
-    return main(["check-history", str(path), *options])
-
-
-def test_empty_file_is_rejected(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    assert check(tmp_path, []) == 2
+def test_empty_file_is_rejected(check, capsys):
+    assert check([]) == 2
     assert "it has no operations" in capsys.readouterr().err
 
 
 @pytest.mark.parametrize(("initial", "result"), [("0", 0), ('"0"', "0"), ("blue", "blue"), ("", ""), ("null", None)])
-def test_initial_value_is_json_or_else_a_string(tmp_path: Path, initial: str, result: object) -> None:
-    assert check(tmp_path, [get(result, 0, 1)], "--initial", initial) == 0
-    assert check(tmp_path, [get("other", 0, 1)], "--initial", initial) == 1
+def test_initial_value_is_json_or_else_a_string(check, initial, result):
+    assert check([get(result, 0, 1)], "--initial", initial) == 0
+    assert check([get("other", 0, 1)], "--initial", initial) == 1
 
 
 @pytest.mark.parametrize(("result", "hint"), [("", "a missing key is null"), (0, "--initial 0")])
-def test_value_that_was_never_written_gets_a_hint(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str], result: object, hint: str
-) -> None:
-    assert check(tmp_path, [get(result, 0, 1)]) == 1
+def test_value_that_was_never_written_gets_a_hint(check, capsys, result, hint):
+    assert check([get(result, 0, 1)]) == 1
     shown = capsys.readouterr().out
     assert f"get x  {json.dumps(result)}" in " ".join(shown.split()).replace("get x ", "get x  ")
     assert hint in shown
 
 
-def test_counterexample_shows_real_end_times_and_marks_the_impossible_result(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str]
-) -> None:
+def test_counterexample_shows_real_end_times_and_marks_the_impossible_result(check, capsys):
     lines = [put("a", 0, 1), put("b", 2, 99, "c3"), get("b", 3, 4), get("a", 5, 6)]
-    assert check(tmp_path, lines) == 1
+    assert check(lines) == 1
     rows = [" ".join(row.split()) for row in capsys.readouterr().out.splitlines()]
     assert "c3 put x b 2 99" in rows
     assert [row for row in rows if "impossible" in row] == ["c2 get x a 5 6 <- impossible"]
@@ -69,49 +59,44 @@ def test_counterexample_shows_real_end_times_and_marks_the_impossible_result(
 
 @pytest.mark.slow
 @pytest.mark.plain
-def test_verdict_is_printed_before_shrinking(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_verdict_is_printed_before_shrinking(check, capsys, monkeypatch):
     def shrink_after_verdict(calls, initial, stop):
         assert capsys.readouterr().out.startswith("not linearizable")
         return shrink(calls, initial, lambda: True)
 
     monkeypatch.setattr("raft_core.check.counterexample.shrink", shrink_after_verdict)
-    assert check(tmp_path, [put("1", 0, 1), get("2", 2, 3)]) == 1
+    assert check([put("1", 0, 1), get("2", 2, 3)]) == 1
     assert "put x" in capsys.readouterr().out
 
 
-def test_read_of_written_value_is_linearizable(tmp_path: Path) -> None:
-    assert check(tmp_path, [put("1", 0, 5), get("1", 6, 7)]) == 0
+def test_equal_times_are_concurrent(check):
+    assert check([put("1", 0, 5), get(None, 5, 7)]) == 0
+    assert check([put("1", 0, 5), get(None, 6, 7)]) == 1
 
 
-def test_equal_times_are_concurrent(tmp_path: Path) -> None:
-    assert check(tmp_path, [put("1", 0, 5), get(None, 5, 7)]) == 0
-    assert check(tmp_path, [put("1", 0, 5), get(None, 6, 7)]) == 1
+def test_values_keep_their_type(check):
+    for value in (1, "1"):
+        assert check([put(value, 0, 5), get(value, 6, 7)]) == 0
+    assert check([put(1, 0, 5), get("1", 6, 7)]) == 1
 
 
-def test_values_keep_their_type(tmp_path: Path) -> None:
-    assert check(tmp_path, [put(1, 0, 5), get(1, 6, 7)]) == 0
-    assert check(tmp_path, [put(1, 0, 5), get("1", 6, 7)]) == 1
+def test_client_may_continue_after_unknown_outcome(check):
+    assert check([put("1", 0, None), put("2", 3, 4), get("2", 5, 6), get("1", 7, 8)]) == 0
 
 
-def test_client_may_continue_after_unknown_outcome(tmp_path: Path) -> None:
-    assert check(tmp_path, [put("1", 0, None), put("2", 3, 4), get("2", 5, 6), get("1", 7, 8)]) == 0
-
-
-def test_violation_is_shown_as_minimal_counterexample(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_violation_is_shown_as_minimal_counterexample(check, capsys):
     lines = [put("1", 0, 1), get("1", 2, 3), put("2", 4, 5), get("2", 6, 7), get("1", 8, 9, "c3"), put("3", 10, 11)]
-    assert check(tmp_path, lines) == 1
+    assert check(lines) == 1
     shown = capsys.readouterr().out
     assert "put x 3" not in shown
     assert shown.count("get x") == 1
     assert "c3" in shown
 
 
-def test_time_limit_exits_with_status_3(tmp_path: Path) -> None:
+def test_time_limit_exits_with_status_3(check):
     # Only trying every subset shows that strings of even lengths never add up to an odd length.
     lost = [{**put("aa" * number, 0, None, f"c{number}"), "op": "append"} for number in range(1, 40)]
-    assert check(tmp_path, [*lost, get("a" * 701, 5, 6, "c99")], "--seconds", "0.2") == 3
+    assert check([*lost, get("a" * 701, 5, 6, "c99")], "--seconds", "0.2") == 3
 
 
 @pytest.mark.parametrize(
@@ -142,14 +127,10 @@ def test_time_limit_exits_with_status_3(tmp_path: Path) -> None:
         ('{"client":"c1","op":"append","key":"x","value":3,"invoke_us":1}', "expected a string"),
     ],
 )
-def test_invalid_line_is_reported_with_number_and_expected_format(
-    tmp_path: Path, capsys: pytest.CaptureFixture[str], line: str, legal: str
-) -> None:
-    path = tmp_path / "history.jsonl"
-    path.write_text(json.dumps(put("1", 0, 1)) + "\n" + line + "\n", encoding="utf-8")
-    assert main(["check-history", str(path)]) == 2
+def test_invalid_line_is_reported_with_number_and_expected_format(check, capsys, line, legal):
+    assert check([put("1", 0, 1), line]) == 2
     told = capsys.readouterr().err
-    assert "history.jsonl:2: " in told
+    assert "history:2: " in told
     assert legal in told
     (correct,) = read_history(told.partition("A correct line: ")[2])
     if f'"{correct.command.op}"' not in line:
@@ -179,14 +160,14 @@ def test_unicode_line_separators_do_not_split_lines() -> None:
     assert call.command.value == "a\u2028b\x85"
 
 
-def test_terminal_control_characters_are_escaped(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
-    assert check(tmp_path, [put("1", 0, 1), get("\x1b[2J", 2, 3)]) == 1
+def test_terminal_control_characters_are_escaped(check, capsys):
+    assert check([put("1", 0, 1), get("\x1b[2J", 2, 3)]) == 1
     shown = capsys.readouterr().out
     assert "\\u001b[2J" in shown
     assert "\x1b" not in shown
 
 
-def test_missing_file_exits_with_status_2(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_missing_file_exits_with_status_2(tmp_path, capsys):
     assert main(["check-history", str(tmp_path / "none.jsonl")]) == 2
     assert "cannot read" in capsys.readouterr().err
 

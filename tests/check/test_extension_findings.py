@@ -22,6 +22,12 @@ from raft_core.sim.step import BY_TIMER, Cause, Step, happen
 from raft_core.sim.world import World
 
 STEPS: Final = 120
+BY_HAND: Final = "cluster S1 S2 S3 network=manual timers=manual fsync=0us"
+LEASED: Final = """leader_stickiness=on
+    timeout S1
+    deliver S1>S2 RequestVote; deliver S2>S1 RequestVoteReply
+    settle; heartbeat S1; settle"""
+"""The end of a `cluster` line, and the steps after which S1 has a lease."""
 
 
 def play(rules: Rules, *acts: Intervention, servers: str = "S1 S2 S3") -> tuple[World, Checks]:
@@ -41,34 +47,30 @@ def says(text: str, name: str) -> list[str]:
     """Run a script and return the messages of its findings for one property."""
     outcome = run(parse(text))
     assert outcome.passed, outcome.transcript[-3:]
-    return [finding.says for finding in outcome.session.checks(outcome.branch).findings if finding.property == name]
+    return words(outcome.session.checks(outcome.branch).findings, name)
 
 
 def words(findings: list[Finding], name: str) -> list[str]:
     return [finding.says for finding in findings if finding.property == name]
 
 
-def test_leader_that_fails_to_commit_is_reported() -> None:
+def test_leader_that_fails_to_commit_is_reported(transcript) -> None:
     never = Clause[Node, Tally]("majority", "5.3", "", lambda node, tally: False, "", "")
     may_commit = with_clause(RAFT.may_commit, never)
     _, checks = play(replace(RAFT, may_commit=may_commit), InvokeClient("c1", "put", "x", "1"))
-    assert words(checks.findings, "commit_backing")[0].endswith("hasn't committed it. Its commitIndex is 0.")
+    transcript.add(words(checks.findings, "commit_backing")[0])
     assert not play(RAFT, InvokeClient("c1", "put", "x", "1"))[1].findings
 
 
-def test_replica_that_loses_a_session_is_reported() -> None:
+def test_replica_that_loses_a_session_is_reported(transcript) -> None:
     forgets = choosing(RAFT.forgets_sessions, lambda node, _: ("c1",) if node.id == 3 else (), "{value}")
     _, checks = play(
         replace(RAFT, forgets_sessions=forgets), *[InvokeClient("c1", "put", "x", str(n)) for n in range(3)]
     )
-    assert words(checks.findings, "state_machine_safety") == [
-        f"S3 and S{other} applied everything up to index 2, but their states differ: "
-        "one has 0 client sessions and the other has 1."
-        for other in (1, 2)
-    ]
+    transcript.add(*words(checks.findings, "state_machine_safety"))
 
 
-def test_server_that_differs_from_its_earlier_state_is_named_once() -> None:
+def test_server_that_differs_from_its_earlier_state_is_named_once(transcript) -> None:
     text = """
         cluster S1 S2 S3 seed=7 variant=votes_for_any_log
         timeout S1
@@ -80,16 +82,11 @@ def test_server_that_differs_from_its_earlier_state_is_named_once() -> None:
         client c1 put b 2; run until S2.kv.b = 2
         crash S1; restart S1; run 3s
     """
-    found = (
-        "S1 applied everything up to index 4 once before, but the two states differ: "
-        "one has 2 keys and the other has 1 key."
-    )
-    assert found in says(text, "state_machine_safety")
+    transcript.add(*says(text, "state_machine_safety"))
 
 
-def test_consecutive_configurations_must_have_overlapping_majorities() -> None:
-    text = """
-        cluster S1 S2 S3 network=manual timers=manual fsync=0us variant=changes_many_at_once
+def test_consecutive_configurations_must_have_overlapping_majorities(transcript) -> None:
+    text = f"""{BY_HAND} variant=changes_many_at_once
         timeout S3
         deliver S3>S1 RequestVote; deliver S1>S3 RequestVoteReply
         settle; heartbeat S3; settle
@@ -101,10 +98,7 @@ def test_consecutive_configurations_must_have_overlapping_majorities() -> None:
         settle; heartbeat S2; settle
         expect S2.commit = 3
     """
-    assert says(text, "configuration") == [
-        "S3 went from S1, S2 and S3 to S2, S3 and S4 in one step: two majorities might not share a server.",
-        "S2 committed S2, S3 and S4 at index 2, right after S1, S2 and S3: two majorities might not share a server.",
-    ]
+    transcript.add(*says(text, "configuration"))
 
 
 @pytest.mark.parametrize(
@@ -126,22 +120,19 @@ def test_roles_change_as_in_figure_4(old: str, new: str, is_legal: bool) -> None
     assert (checks.findings == []) == is_legal
 
 
-def test_election_with_votes_never_cast_is_reported() -> None:
-    text = """
-        cluster S1 S2 S3 network=manual timers=manual fsync=0us variant=counts_old_votes
+def test_election_with_votes_never_cast_is_reported(transcript) -> None:
+    text = f"""{BY_HAND} variant=counts_old_votes
         timeout S1
         deliver S1>S2 RequestVote
         timeout S1
         deliver S2>S1 RequestVoteReply
         expect violated.election_safety
     """
-    sentence = "S1 leads term 2 with a vote from S2 that was never given in that term."
-    assert says(text, "election_safety") == [sentence]
+    transcript.add(*says(text, "election_safety"))
 
 
-def test_vote_lost_in_a_crash_is_reported() -> None:
-    text = """
-        cluster S1 S2 S3 network=manual timers=manual fsync=0us variant=forgets_vote
+def test_vote_lost_in_a_crash_is_reported(transcript) -> None:
+    text = f"""{BY_HAND} variant=forgets_vote
         timeout S1
         deliver S1>S3 RequestVote
         crash S3; restart S3
@@ -150,40 +141,25 @@ def test_vote_lost_in_a_crash_is_reported() -> None:
         deliver S2>S3 RequestVote
         expect violated.one_vote_per_term
     """
-    assert says(text, "one_vote_per_term") == ["S3 voted for both S1 and S2 in term 1."]
+    transcript.add(*says(text, "one_vote_per_term"))
 
 
-LEASE: Final = """
-    cluster S1 S2 S3 network=manual timers=manual fsync=0us leader_stickiness=on VARIANT
-    timeout S1
-    deliver S1>S2 RequestVote; deliver S2>S1 RequestVoteReply
-    settle; heartbeat S1; settle
-    run 160ms
-    heartbeat S1
-    deliver S1>S3 AppendEntries; deliver S3>S1 AppendEntriesReply
-    drop S1>S2 all
-    timeout S2
-    deliver S2>S3 RequestVote
-    EXPECT
-"""
-
-
-def test_election_during_an_unused_lease_is_reported() -> None:
+def test_election_during_an_unused_lease_is_reported(transcript) -> None:
+    stands = """
+        run 160ms
+        heartbeat S1
+        deliver S1>S3 AppendEntries; deliver S3>S1 AppendEntriesReply
+        drop S1>S2 all
+        timeout S2
+        deliver S2>S3 RequestVote
+    """
     votes = "deliver S3>S2 RequestVoteReply; expect violated.lease_exclusion"
-    text = LEASE.replace("VARIANT", "variant=votes_under_lease").replace("EXPECT", votes)
-    assert says(text, "lease_exclusion") == [
-        "S2 was elected to lead term 2, while S1's lease as leader of term 1 was still valid for 136.363ms."
-    ]
-    kept = LEASE.replace("VARIANT", "").replace("EXPECT", "expect S2.role = candidate and violations = 0")
-    assert says(kept, "lease_exclusion") == []
+    transcript.add(*says(f"{BY_HAND} variant=votes_under_lease {LEASED}{stands}{votes}", "lease_exclusion"))
+    assert says(f"{BY_HAND} {LEASED}{stands}expect S2.role = candidate and violations = 0", "lease_exclusion") == []
 
 
 def test_manually_fired_timer_does_not_violate_a_lease() -> None:
-    text = """
-        cluster S1 S2 S3 network=manual timers=manual fsync=0us leader_stickiness=on
-        timeout S1
-        deliver S1>S2 RequestVote; deliver S2>S1 RequestVoteReply
-        settle; heartbeat S1; settle
+    text = f"""{BY_HAND} {LEASED}
         run 160ms
         heartbeat S1
         deliver S1>S2 AppendEntries; deliver S2>S1 AppendEntriesReply
@@ -196,11 +172,7 @@ def test_manually_fired_timer_does_not_violate_a_lease() -> None:
 
 
 def test_leadership_transfer_ends_the_lease() -> None:
-    text = """
-        cluster S1 S2 S3 network=manual timers=manual fsync=0us leader_stickiness=on
-        timeout S1
-        deliver S1>S2 RequestVote; deliver S2>S1 RequestVoteReply
-        settle; heartbeat S1; settle
+    text = f"""{BY_HAND} {LEASED}
         transfer S2
         deliver S1>S2 TimeoutNow
         deliver S2>S3 RequestVote; deliver S3>S2 RequestVoteReply
@@ -209,7 +181,7 @@ def test_leadership_transfer_ends_the_lease() -> None:
     assert says(text, "lease_exclusion") == []
 
 
-def test_risky_states_are_warnings_not_findings() -> None:
+def test_risky_states_are_warnings_not_findings(transcript) -> None:
     text = """
         cluster S1 S2 S3 network=manual timers=manual
         server S1 term=3 log=1,2 commit=2
@@ -221,10 +193,7 @@ def test_risky_states_are_warnings_not_findings() -> None:
     outcome = run(parse(text))
     assert outcome.passed
     checks, world = outcome.session.checks(outcome.branch), outcome.session.world(outcome.branch)
-    assert [warning.says for warning in checks.warnings(world)] == [
-        "Index 2 is committed, but S2 and S3 form a quorum without it.",
-        "S3's log is as up to date as S1's, but lacks index 2, which S1 has committed.",
-    ]
+    transcript.add(*(warning.says for warning in checks.warnings(world)))
     assert checks.findings == []
 
 
@@ -250,8 +219,7 @@ def test_cluster_that_starts_from_a_snapshot_has_no_findings() -> None:
 
 def test_configuration_is_known_when_compacted_in_the_same_step() -> None:
     # Index 2 adds S4 and is compacted as soon as it commits. Index 3 then needs three of four servers.
-    text = """
-        cluster S1 S2 S3 network=manual timers=manual fsync=0us snapshot_every=1 max_append_entries=1
+    text = f"""{BY_HAND} snapshot_every=1 max_append_entries=1
         timeout S1
         deliver S1>S2 RequestVote; deliver S2>S1 RequestVoteReply
         drop S1>S3 RequestVote

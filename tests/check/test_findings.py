@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import replace
 from typing import Final
 
 import pytest
@@ -18,61 +17,28 @@ from raft_core.sim.step import happen
 from raft_core.variant import VARIANTS, rules_for
 from tests.variants.scripts import SCRIPTS
 
-WORDS: Final = {
-    "election_safety": ("votes_twice", "S1 and S3 both lead term 1."),
-    "leader_append_only": ("leader_drops_its_tail", "S2 leads term 2 and removed index 2 from its own log."),
-    "log_matching": (
-        "checks_index_only",
-        (
-            "S2 and S1 both hold y = 1 (term 3, index 2), but their logs differ before it. "
-            "S2 has x = 1 (term 1, index 1), where S1 has x = 2 (term 2, index 1)."
-        ),
-    ),
-    "leader_completeness": (
-        "loses_log_tail",
-        "S3 leads term 2 and lacks x = 1 (term 1, index 2), which was committed in term 1.",
-    ),
-    "state_machine_safety": (
-        "votes_for_any_log",
-        "S3 applied no-op (term 2, index 2), but at the same index S1 applied x = 1 (term 1, index 2).",
-    ),
-    "leader_term": ("never_steps_down", "S1 leads term 2, but was elected in term 1."),
-    "one_vote_per_term": ("votes_twice", "S2 voted for both S1 and S3 in term 1."),
-    "durability": ("ack_before_fsync", "S2 acknowledged index 2 to S1 before the entry was on disk."),
-    "commit_backing": (
-        "match_when_sent",
-        "S1 committed index 1 too early. It was on the disk of S1, but a majority is 2 servers.",
-    ),
-    "own_term_commit": (
-        "counts_old_terms",
-        "S1, the leader of term 3, committed entry 1 from term 1 by counting copies.",
-    ),
-    "monotonic_commit": ("commit_goes_back", "S1's commitIndex decreased from 2 to 1."),
-    "monotonic_term": ("forgets_term", "S2 restarted in term 0, but its disk had term 1."),
-    "monotonic_match": ("match_index_goes_back", "S1's matchIndex for S2 decreased from 3 to 2."),
-    "apply_order": ("skips_in_batches", "S1 applied index 3 right after index 0."),
-    "configuration": (
-        "overlapping_changes",
-        "S1 appended a configuration at index 3, but the one at index 2 isn't committed yet.",
-    ),
-    "snapshot": (
-        "mixes_snapshots",
-        "S3 installed a snapshot up to index 3 with the wrong keys and values.",
-    ),
-    "lease_exclusion": (
-        "votes_under_lease",
-        "S1 answered a read under its lease as leader of term 1, while S2 leads term 2.",
-    ),
-    "exactly_once": (
-        "forgets_sessions",
-        "S2 executed “append a to x” twice, at index 2 and at index 4. It was a single request from the client.",
-    ),
-    "linearizability": (
-        "calls_unknown_refused",
-        ("c2 got an impossible answer to “read x”: no ordering of the requests on x that fits their timing gives 1."),
-    ),
+VIOLATORS: Final = {
+    "election_safety": "votes_twice",
+    "leader_append_only": "leader_drops_its_tail",
+    "log_matching": "checks_index_only",
+    "leader_completeness": "loses_log_tail",
+    "state_machine_safety": "votes_for_any_log",
+    "leader_term": "never_steps_down",
+    "one_vote_per_term": "votes_twice",
+    "durability": "ack_before_fsync",
+    "commit_backing": "match_when_sent",
+    "own_term_commit": "counts_old_terms",
+    "monotonic_commit": "commit_goes_back",
+    "monotonic_term": "forgets_term",
+    "monotonic_match": "match_index_goes_back",
+    "apply_order": "skips_in_batches",
+    "configuration": "overlapping_changes",
+    "snapshot": "mixes_snapshots",
+    "lease_exclusion": "votes_under_lease",
+    "exactly_once": "forgets_sessions",
+    "linearizability": "calls_unknown_refused",
 }
-"""For each property, a variant whose script violates it, and the expected message."""
+"""For each property, a variant whose script violates it."""
 
 
 def findings_of(name: str) -> list[Finding]:
@@ -80,11 +46,10 @@ def findings_of(name: str) -> list[Finding]:
     return outcome.session.checks(outcome.branch).findings
 
 
-@pytest.mark.parametrize("name", WORDS)
-def test_finding_has_message_position_and_sorted_servers(name: str) -> None:
-    variant, sentence = WORDS[name]
-    finding = next(finding for finding in findings_of(variant) if finding.property == name)
-    assert finding.says == sentence
+@pytest.mark.parametrize("name", VIOLATORS)
+def test_finding_has_message_position_and_sorted_servers(name: str, transcript) -> None:
+    finding = next(finding for finding in findings_of(VIOLATORS[name]) if finding.property == name)
+    transcript.add(finding.says)
     assert finding.position > 0
     assert finding.servers == tuple(sorted(finding.servers))
 
@@ -92,7 +57,7 @@ def test_finding_has_message_position_and_sorted_servers(name: str) -> None:
 def test_every_safety_property_has_a_violating_variant() -> None:
     # tests/own_raft covers the `program` property.
     watched = set(PROPERTIES) - {"liveness", "program"}
-    assert set(WORDS) == watched
+    assert set(VIOLATORS) == watched
 
 
 @pytest.mark.parametrize("variant", VARIANTS)
@@ -193,9 +158,3 @@ def test_initially_committed_entries_are_known() -> None:
     outcome = run(parse(text.replace("server S1", "server S2 term=2 log=1,2\n        server S1")))
     assert outcome.passed, outcome.transcript[-2:]
     assert outcome.session.checks(outcome.branch).linearizable == "yes"
-
-
-def test_same_seed_gives_the_same_findings() -> None:
-    first, second = (run_schedule(3, ("votes_twice",)) for _ in range(2))
-    assert (first.findings, first.steps, first.deeds) == (second.findings, second.steps, second.deeds)
-    assert replace(first.scenario) == second.scenario

@@ -41,16 +41,6 @@ FORMS = {
 }
 
 
-@pytest.fixture
-def check(tmp_path):
-    def run(lines, *options):
-        path = tmp_path / "history"
-        path.write_text("\n".join(lines) + "\n", encoding="utf-8")
-        return main(["check-history", str(path), *options])
-
-    return run
-
-
 @pytest.mark.parametrize("form", FORMS)
 def test_every_form_gives_the_same_verdicts(check, form):
     nemesis = ':nemesis :info :start "Cut off {:n1 #{:n2}}"'

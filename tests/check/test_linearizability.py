@@ -21,15 +21,7 @@ from raft_core.check.linearizability_search import UNTOUCHED
 from raft_core.machine import Command, Result
 
 
-def call(
-    op: str,
-    value: str | None,
-    invoked: int,
-    completed: int,
-    result: Result = None,
-    key: str = "x",
-    expected: str | None = None,
-) -> Call:
+def call(op, value, invoked, completed, result=None, key="x", expected=None) -> Call:
     return Call("c1", Command(op, key, value, expected), invoked, completed, result)
 
 
@@ -168,11 +160,12 @@ def brute_force(calls: Sequence[Call]) -> bool:
 
 
 def explains(order: Sequence[Call]) -> bool:
-    value: str | None = None
+    """Return whether an order respects the times of its operations and gives their results."""
+    values: dict[str, str | None] = {}
     for place, one in enumerate(order):
         if any(later.completed != PENDING and later.completed < one.invoked for later in order[place + 1 :]):
             return False
-        value, result = apply_command(one.command, value)
+        values[one.command.key], result = apply_command(one.command, values.get(one.command.key))
         if one.completed != PENDING and result != one.result:
             return False
     return True
@@ -279,11 +272,7 @@ def test_order_of_a_linearizable_history_is_valid() -> None:
         orders += 1
         assert len(set(order)) == len(order)
         assert {one for one in calls if one.completed != PENDING} <= set(order)
-        values: dict[str, str | None] = {}
-        for place, one in enumerate(order):
-            values[one.command.key], result = apply_command(one.command, values.get(one.command.key))
-            assert one.completed == PENDING or result == one.result
-            assert all(later.completed == PENDING or later.completed >= one.invoked for later in order[place:])
+        assert explains(order)
     assert orders > 200
 
 

@@ -101,12 +101,10 @@ def test_star_topology_elects_a_leader_with_pre_vote_and_check_quorum() -> None:
     assert set(verdicts(f"cluster S1 S2 S3 S4 S5\n{star}\nrun 60s").values()) == {NEVER_HELD}
 
 
-def test_failure_to_elect_is_reported_with_its_times() -> None:
+def test_failure_to_elect_is_reported_with_its_times(transcript) -> None:
     _, checks = run_under(NOBODY_WINS, "cluster S1 S2 S3", until_s=40)
     assert checks.liveness["L-1"] == "violated"
-    assert [finding.says for finding in liveness(checks)] == [
-        "L-1: undisturbed since 0.000 s, S1, S2 and S3 had no leader for 19997 ms, although 19860 ms should be enough."
-    ]
+    transcript.add(*(finding.says for finding in liveness(checks)))
     assert liveness(checks)[0].servers == (1, 2, 3)
 
 
@@ -121,11 +119,11 @@ def test_fault_restarts_the_deadline() -> None:
     assert len(liveness(checks)) == 1
 
 
-def test_entry_that_never_commits_is_reported() -> None:
+def test_entry_that_never_commits_is_reported(transcript) -> None:
     _, checks = run_under(NOBODY_COMMITS, "cluster S1 S2 S3", until_s=10)
     assert checks.liveness["L-1"] == "held"
     assert checks.liveness["L-2"] == "violated"
-    assert "didn't all apply index 1 within" in liveness(checks)[0].says
+    transcript.add(liveness(checks)[0].says)
 
 
 def test_copy_has_equal_but_independent_verdicts() -> None:

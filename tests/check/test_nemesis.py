@@ -5,7 +5,6 @@ import pytest
 from app.checking.histories.formats import parse_history
 from app.checking.histories.jepsen_events import NemesisEvent
 from app.checking.histories.nemesis import find_faults
-from app.cli import main
 from tests.check.test_jepsen_histories import FORMS, STALE
 
 START = [":nemesis :info :start-partition nil", ':nemesis :info :start-partition "n1 is cut off"']
@@ -52,7 +51,6 @@ def test_json_events_have_faults_too():
         ([*STALE, *START], "These operations ran before the first fault."),
     ],
 )
-def test_the_report_names_the_fault_around_the_contradiction(events, says, tmp_path, capsys):
-    (tmp_path / "history").write_text("\n".join(FORMS["maps"](events)))
-    assert main(["check-history", str(tmp_path / "history")]) == 1
+def test_the_report_names_the_fault_around_the_contradiction(events, says, check, capsys):
+    assert check(FORMS["maps"](events)) == 1
     assert says in capsys.readouterr().out

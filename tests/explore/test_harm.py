@@ -3,6 +3,7 @@
 import pytest
 
 from raft_core import parse, run
+from raft_core.check.texts import Found
 from raft_core.explore.client_harm import HARMS
 from raft_core.explore.demonstration import START, list_scripts, run_demonstration
 from raft_core.explore.harm import analyse_found
@@ -12,6 +13,15 @@ from raft_core.variant import VARIANTS
 from tests.explore.test_lost_write import plan
 
 SCRIPTS = list_scripts()
+EXAMPLES = {
+    "votes_for_any_log": "lost_write",
+    "reads_without_asking": "stale_read",
+    "votes_twice": "different_values",
+    "forgets_sessions": "ran_twice",
+    "calls_unknown_refused": "false_failure",
+    "leader_grants_pre_vote": "lost_leader",
+    "stuck_on_old_terms": "no_answer",
+}
 
 
 def run_and_watch(script):
@@ -65,26 +75,10 @@ def test_correct_raft_harms_no_client_in_the_same_run(variant):
         assert outcome.session.world(outcome.branch).clients["c1"].operation.outcome == "ok"
 
 
-@pytest.mark.parametrize(
-    ("variant", "says"),
-    [
-        (
-            "votes_for_any_log",
-            "An acknowledged write is gone: c1 got an OK for x = 1, and now c2 reads no value for x.",
-        ),
-        ("reads_without_asking", "A read is stale: c2 got an OK for x = 2, and afterward c3 reads x = 1."),
-        ("votes_twice", "Two servers hold different values: S1 has x = 1, and S3 has x = 2."),
-        ("forgets_sessions", "A command ran twice: c1 asked for x += a once, and S2 now has x = aa."),
-        ("calls_unknown_refused", "A rejected write took effect: c1 was told that x = 1 failed, and c2 reads it."),
-        (
-            "leader_grants_pre_vote",
-            "A working leader was deposed: nothing failed, but c1 can't find a leader for x = 1.",
-        ),
-        ("stuck_on_old_terms", "Nobody answers: c1 has waited 14 s for x = 1, with 2 of 3 voters up."),
-    ],
-)
-def test_harm_is_described_with_the_values_of_the_run(variant, says):
-    assert run_demonstration(SCRIPTS[variant]).harm == says
+@pytest.mark.parametrize(("variant", "kind"), EXAMPLES.items())
+def test_harm_is_described_with_the_values_of_the_run(variant, kind, transcript):
+    assert SCRIPTS[variant].parent.name == kind
+    transcript.add(run_demonstration(SCRIPTS[variant]).harm)
 
 
 @pytest.mark.parametrize(
@@ -107,5 +101,5 @@ def test_culprit_is_the_server_that_decided_wrongly(variant, culprit):
 @pytest.mark.parametrize("variant", ["votes_twice", "forgets_vote"])
 def test_two_leaders_are_elected_in_the_given_cluster(variant, size):
     harm = analyse_found(find_two_leaders(plan(size, variant)), (variant,))
-    assert harm.finding.says == f"S1 and S{size} both lead term 1."
+    assert harm.finding.says == Found.both_lead(one="S1", other=f"S{size}", term=1)
     assert list(harm.culprits) == [f"S{size // 2 + 1}"]

@@ -131,7 +131,8 @@ def test_the_listed_exceptions_are_few_and_name_real_variants() -> None:
     assert len(FOUND) >= 75
 
 
-def test_a_schedule_depends_only_on_its_seed() -> None:
-    first, second, other = run_schedule(11), run_schedule(11), run_schedule(12)
+@pytest.mark.parametrize(("seed", "variant"), [(11, ()), (3, ("votes_twice",))])
+def test_a_schedule_depends_only_on_its_seed(seed: int, variant: tuple[str, ...]) -> None:
+    first, second, other = (run_schedule(each, variant) for each in (seed, seed, seed + 1))
     assert first == second
     assert first.deeds != other.deeds

@@ -56,6 +56,11 @@ def trace_of(path: Path) -> str:
     return write_trace(outcome.session, outcome.branch, Header())
 
 
+def export(trace: str, form: str, out: Path) -> int:
+    (path := out.with_name("run.trace.jsonl")).write_text(trace, encoding="utf-8")
+    return main(["export", str(path), "--format", form, "--out", str(out)])
+
+
 def writer_of(trace: str) -> TlaWriter:
     writer = TlaWriter()
     assert verify(read_trace(trace), writer.observe).identical
@@ -140,19 +145,15 @@ def test_tlc_rejects_missing_records(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize("name", ["majority_side_goes_on", "figure_13", "dissertation_4_8", "slow_and_lossy"])
 def test_exported_script_reproduces_the_run(name: str, tmp_path: Path) -> None:
-    trace = tmp_path / "run.trace.jsonl"
-    trace.write_text(trace_of(SCENARIOS / f"{name}.raft"), encoding="utf-8")
-    script = tmp_path / "again.raft"
-    assert main(["export", str(trace), "--format", "script", "--out", str(script)]) == 0
-    again = read_trace(trace_of(script))
-    assert again.end == read_trace(trace.read_text(encoding="utf-8")).end
+    trace = trace_of(SCENARIOS / f"{name}.raft")
+    assert export(trace, "script", tmp_path / "again.raft") == 0
+    assert read_trace(trace_of(tmp_path / "again.raft")).end == read_trace(trace).end
 
 
 def test_json_lines_contain_every_step(tmp_path: Path) -> None:
     text = trace_of(SCENARIOS / "figure_13.raft")
-    trace, out = tmp_path / "run.trace.jsonl", tmp_path / "events.jsonl"
-    trace.write_text(text, encoding="utf-8")
-    assert main(["export", str(trace), "--format", "jsonl", "--out", str(out)]) == 0
+    out = tmp_path / "events.jsonl"
+    assert export(text, "jsonl", out) == 0
     lines = [json.loads(line) for line in out.read_text(encoding="utf-8").splitlines()]
     assert [line["position"] for line in lines] == list(range(1, read_trace(text).end["position"] + 1))
     kinds = {event["kind"] for line in lines for event in line["events"]}
@@ -160,24 +161,18 @@ def test_json_lines_contain_every_step(tmp_path: Path) -> None:
 
 
 def test_tla_export_writes_module_and_configuration(tmp_path: Path) -> None:
-    trace = tmp_path / "run.trace.jsonl"
-    trace.write_text(trace_of(SCENARIOS / "figure_6.raft"), encoding="utf-8")
-    assert main(["export", str(trace), "--format", "tla", "--out", str(tmp_path / "Figure6.tla")]) == 0
+    trace = trace_of(SCENARIOS / "figure_6.raft")
+    assert export(trace, "tla", tmp_path / "Figure6.tla") == 0
     assert "MODULE Figure6 " in (tmp_path / "Figure6.tla").read_text(encoding="utf-8")
     assert (tmp_path / "Figure6.cfg").read_text(encoding="utf-8") == configuration_text()
-    assert main(["export", str(trace), "--format", "tla", "--out", str(tmp_path / "figure-6.tla")]) == 2
+    assert export(trace, "tla", tmp_path / "figure-6.tla") == 2
 
 
 def test_bad_input_exits_with_an_error_status(tmp_path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["export", str(tmp_path / "none"), "--format", "jsonl"]) == 2
-    broken = tmp_path / "broken"
-    broken.write_text("{}\n", encoding="utf-8")
-    assert main(["export", str(broken), "--format", "jsonl"]) == 2
+    assert export("{}\n", "jsonl", tmp_path / "out") == 2
     text = trace_of(SCENARIOS / "figure_6.raft")
-    tampered = tmp_path / "tampered"
-    tampered.write_text(text.replace("put y 7", "put y 8"), encoding="utf-8")
-    assert main(["export", str(tampered), "--format", "jsonl"]) == 1
+    assert export(text.replace("put y 7", "put y 8"), "jsonl", tmp_path / "out") == 1
     assert "differs at position" in capsys.readouterr().err
-    good = tmp_path / "good"
-    good.write_text(text, encoding="utf-8")
+    (good := tmp_path / "good").write_text(text, encoding="utf-8")
     assert main(["export", str(good), "--format", "jsonl", "--out", str(tmp_path / "no" / "where")]) == 2

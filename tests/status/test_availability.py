@@ -36,6 +36,8 @@ OWN_TIMES = ("link S1-S2 latency=600ms", "disk S3 fsync=150ms", "timer S4 electi
 SEEDS = 21
 FAULTS_PER_RUN = 12
 TRIAL_US = 60_000_000
+NO_LEADER, TOO_FEW = "No leader can be elected", r"Only (\d) of (\d) (is|are) up"
+"""The browser's sentences have no keys. The test fails if one of these no longer occurs."""
 
 
 def moments(seed):
@@ -80,9 +82,9 @@ def acknowledged(events):
 
 def check_line(said, events, world):
     assert bool(acknowledged(events)) == (said["verdict"] != "stuck") or said["verdict"] == "unknown"
-    if "No leader can be elected" in said["says"]:
+    if NO_LEADER in said["says"]:
         assert not any(isinstance(event, BecameLeader) for event in events)
-    if count := re.match(r"Only (\d) of (\d) (is|are) up", said["says"]):
+    if count := re.match(TOO_FEW, said["says"]):
         up = {server.id for server in world.members() if server.up}
         voters = [set(server.node.configuration.voters) for server in world.members()]
         assert (int(count[1]), int(count[2])) in [(len(some & up), len(some)) for some in voters]
@@ -133,4 +135,5 @@ def test_the_lab_says_truly_whether_writes_can_commit():
         seen.update([said["verdict"], *(short["lacks"] for short in said["leaders"].values() if short)])
         seen["two configurations"] += said["hasRivals"]
     assert min(seen[case] for case in ("commits", "elects", "stuck", "listeners", "replies", "two configurations")) >= 3
+    assert all(any(re.search(words, said["says"]) for said in json.loads(output)) for words in (NO_LEADER, TOO_FEW))
     assert seen["unknown"] < len(cases) * 0.4

@@ -8,14 +8,22 @@ import pytest
 
 from app.cli import main
 from tests.app import graded
+from tests.app.autograding import autograde
 from tests.app.classmates import instructor, person
 from tests.app.homework import begin, enter, hand_in, scores, set_homework, work
 from tests.grading.classes import ELECTION, attempt, saved_page
-from tests.grading.gradescope import Autograder, run_together
 from tests.grading.sessions import FIRST, LESSON, changed, current_session, signed
 from tests.grading.uploads import export, upload
 
 pytestmark = [pytest.mark.slow, pytest.mark.one_server(reason="reads the server's data folder")]
+
+
+def submissions(folder, pages):
+    """Write each student's saved page into a folder of its own, and return the folders by student."""
+    for name, page in pages.items():
+        (folder / name).mkdir(parents=True)
+        (folder / name / "work.html").write_bytes(page.encode())
+    return {name: folder / name for name in pages}
 
 
 def answer(who, *attempts):
@@ -87,12 +95,7 @@ def test_the_page_the_command_and_the_autograder_give_the_same_points(serve, tmp
         assert totals(capsys.readouterr().out) == expected
 
         assert main([*package, "--unsigned=50", *options]) == 0
-        autograders = {}
-        for name, content in files.items():
-            (place := tmp_path / f"{name} {possible}").mkdir()
-            autograders[name] = Autograder(place, (tmp_path / "a.zip").read_bytes())
-            (autograders[name].submission / "work.html").write_text(content, encoding="utf-8")
-        results = run_together(autograders)
+        results = autograde((tmp_path / "a.zip").read_bytes(), submissions(tmp_path / str(possible), files))
         maximums = {name: round(sum(test["max_score"] for test in each["tests"]), 2) for name, each in results.items()}
         assert {name: (each["score"], maximums[name]) for name, each in results.items()} == expected
         assert "The file has no answers to problems" in results["no answers"]["output"]
@@ -129,9 +132,6 @@ def test_a_file_from_homework_earns_the_points_that_the_homework_gives(serve, tm
     assert main(["grade", str(folder), "--names", "--format=totals-csv", "--workers=1", *options]) == 0
     assert points(capsys.readouterr().out) == expected
 
-    package, autograders = teacher.client.get(f"{path}/autograder").content, {}
-    for name in expected:
-        (tmp_path / name).mkdir()
-        autograders[name] = Autograder(tmp_path / name, package)
-        (autograders[name].submission / "work.html").write_bytes(files[f"{name}.html"])
-    assert {name: each["score"] for name, each in run_together(autograders).items()} == expected
+    pages = {name: files[f"{name}.html"].decode() for name in expected}
+    results = autograde(teacher.client.get(f"{path}/autograder").content, submissions(tmp_path, pages))
+    assert {name: each["score"] for name, each in results.items()} == expected

@@ -5,7 +5,6 @@ All ways of grading share these runs.
 """
 
 import json
-import shutil
 from pathlib import Path
 
 import pytest
@@ -15,6 +14,7 @@ from app.learning.lessons.questions.number import Number
 from app.learning.lessons.questions.order import Order
 from app.learning.lessons.questions.pick import Pick
 from app.teaching.autograders.package import grade_package
+from tests.app.autograding import autograde
 from tests.app.classmates import instructor, presenter, student
 from tests.app.curious import MAX_WAIT_US, wrong_choice
 from tests.app.homework import begin, hand_in, scores, set_homework
@@ -24,7 +24,6 @@ from tests.app.round_player import Player
 from tests.app.watching import ask
 from tests.catalogue import built_in_lessons
 from tests.grading.archives import grade
-from tests.grading.gradescope import Autograder, run_together
 from tests.grading.sessions import assignment
 
 LESSONS = [path.parent.name.partition("-")[2] for path in sorted(Path("lessons").glob("[0-9]*/lesson.md"))]
@@ -121,10 +120,9 @@ def test_homework_has_the_same_points_however_it_is_graded(lesson, serve, tmp_pa
     played, uploaded = (
         set_homework(teacher, lesson=lesson, scenarios=scenarios, weights={"problems": 0}) for _ in range(2)
     )
-    package, autograders, in_lab = grade_package(assignment(lesson), key), {}, {}
+    in_lab = {}
     for name, choose in (("Flawless", right), ("Mistaken", wrong), ("Jumping", jumping)):
-        (tmp_path / name).mkdir()
-        autograder = autograders[name] = Autograder(tmp_path / name, package)
+        (submission := tmp_path / "loose" / name).mkdir(parents=True)
         in_lab[name] = {}
         who, uploader = begin(served, played, name), begin(served, uploaded, name)
         for scenario in scenarios:
@@ -132,18 +130,17 @@ def test_homework_has_the_same_points_however_it_is_graded(lesson, serve, tmp_pa
             room = served.room(seat["room"])
             in_lab[name][scenario] = served.run(play_alone(room, choose))
             trace = who.client.get(f"/api/rooms/{room.id}/trace?key={seat['key']}&branch={room.branch.id}").text
-            (autograder.submission / f"{scenario}.trace.jsonl").write_text(trace, encoding="utf-8")
+            (submission / f"{scenario}.trace.jsonl").write_text(trace, encoding="utf-8")
         # Each upload starts a grading of all files, unless one is running. So upload them in quick succession.
-        for file in sorted(autograder.submission.iterdir()):
+        for file in sorted(submission.iterdir()):
             uploader.ask("POST", f"/api/homework/{uploaded['homework']}/files", {"text": file.read_text("utf-8")})
         hand_in(who, played)
-        shutil.copytree(autograder.submission, tmp_path / "loose" / name)
 
     totals = {name: sum(points.values()) for name, points in in_lab.items()}
     assert totals["Flawless"] == assignment(lesson).total
     assert totals["Mistaken"] == totals["Flawless"] - prediction_points(lesson)
     assert totals["Jumping"] < totals["Flawless"] or len(scenarios) == 1
-    results = run_together(autograders)
+    results = autograde(grade_package(assignment(lesson), key), {name: tmp_path / "loose" / name for name in in_lab})
     assert {name: result["score"] for name, result in results.items()} == totals
     assert "trace claims" not in json.dumps(results)
     assert scores(teacher, played) == totals

@@ -15,12 +15,13 @@ from app.lab.offline.export import page_of_trace
 from app.teaching.autograders.package import grade_package
 from app.teaching.grading.pages import RECORDING, traces_in
 from raft_core.trace.read import read_trace
+from tests.app.autograding import autograde
 from tests.app.classmates import LESSON, SCENARIO, instructor
 from tests.app.homework import begin, hand_in, scores, set_homework
 from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
 from tests.app.students import Wanderer
 from tests.grading.archives import grade
-from tests.grading.gradescope import Autograder, run_together
+from tests.grading.gradescope import Autograder
 from tests.grading.sessions import assignment
 
 
@@ -75,12 +76,11 @@ def test_only_predictions_earn_points_and_all_ways_of_grading_agree(served, scen
     (tmp_path / "homework.zip").write_bytes(teacher.client.get(f"{path}/handed-in").content)
     archived = grade(tmp_path / "homework.zip", capsys, tmp_path / "data")
     assert {name: sum(each.values()) for name, each in archived.items()} == expected
-    autograders = {}
     for name, student in students.items():
         (tmp_path / name).mkdir()
-        autograder = autograders[name] = Autograder(tmp_path / name, package)
-        ZipFile(io.BytesIO(student.person.client.get(f"{path}/traces").content)).extractall(autograder.submission)
-    assert {name: result["score"] for name, result in run_together(autograders).items()} == expected
+        ZipFile(io.BytesIO(student.person.client.get(f"{path}/traces").content)).extractall(tmp_path / name)
+    results = autograde(package, {name: tmp_path / name for name in students})
+    assert {name: result["score"] for name, result in results.items()} == expected
 
 
 def test_a_late_answer_gets_its_verdict_but_no_points_even_after_starting_over(served):

@@ -1,4 +1,4 @@
-"""Caches for the parts of `create_app` that are the same every time, because tests create hundreds of applications."""
+"""Savings for the hundreds of applications that tests create: shared caches, and journals without fsync."""
 
 from functools import cache, partial, wraps
 from importlib import import_module
@@ -9,8 +9,10 @@ from fastapi.dependencies import utils
 from jinja2 import BytecodeCache
 
 from app.common import languages, templates
+from app.lab.routes import scenario_pages
 from app.learning.lessons import history, library
 from app.server import application as main
+from app.storage import repair, store
 from app.teaching.autograders import package
 from tests.run_cache import shared_by_processes
 from tools.environment import ROOT
@@ -20,7 +22,8 @@ UNCHANGING = [ROOT]
 
 
 def install():
-    """Make all applications of this process share their translations, lessons, static files and compiled code."""
+    """Make all applications share their translations, lessons, recordings, static files and compiled code."""
+    repair.connect = _connect_without_fsync
     languages.read_words = _cached(languages.read_words, _unchanging_key)
     languages.Words.browser_modules = cache(languages.Words.browser_modules)
     main.Files = _cached(main.Files, _static_files_key)
@@ -29,6 +32,7 @@ def install():
     load_lesson = shared_by_processes(loading.load_lesson, _lesson_key)
     loading.load_lesson = library.load_lesson = _cached(load_lesson, _lesson_key)
     history._packaged = cache(shared_by_processes(history._packaged.__wrapped__, _unchanging_key))
+    scenario_pages.record_scenario = shared_by_processes(scenario_pages.record_scenario, _recording_key)
     package._modules = _cached(package._modules, lambda root, entry: _unchanging_key(root) and (root, entry))
     library._stamp = _cached(library._stamp, _unchanging_key)
     templates.Environment = partial(templates.Environment, bytecode_cache=_CompiledTemplates())
@@ -39,6 +43,14 @@ def install():
     routing.create_model_field = cache(routing.create_model_field)
     routing.compile_path = cache(routing.compile_path)
     utils.get_path_param_names = cache(utils.get_path_param_names)
+
+
+def _connect_without_fsync(path):
+    """Open a journal whose commits survive a killed process, but not a power cut, which no test can cause."""
+    connection = store.connect(path)
+    with store.closing_on_error(connection):
+        connection.execute("PRAGMA synchronous = OFF")
+    return connection
 
 
 def _cached(function, key_of):
@@ -68,6 +80,13 @@ def _static_files_key(folder, generated, *, reloads):
 
 def _lesson_key(folder, above):
     return _unchanging_key(folder) and (folder, above)
+
+
+def _recording_key(lesson, scenario, words):
+    """Identify the English recording of a scenario. Tests may edit a translation, or a scenario without its files."""
+    if words.tag != languages.ENGLISH_TAG or not _unchanging_key(lesson.folder):
+        return None
+    return scenario_pages.ScenarioReading(lesson, scenario).key
 
 
 def _endpoint_key(endpoint):

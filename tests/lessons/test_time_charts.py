@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from app.common.languages import ENGLISH
-from app.lab.routes.scenario_recording import record_scenario
+from app.lab.routes import scenario_pages
 from tests.catalogue import built_in_lessons
 
 pytestmark = pytest.mark.slow
@@ -30,7 +30,9 @@ def figures():
     scenarios = {}
     for lesson_id, name in dict.fromkeys(place[:2] for place, views in VIEWS.items() if views):
         lesson = built_in_lessons().lesson(lesson_id)
-        scenarios[name] = json.loads(gzip.decompress(record_scenario(lesson, lesson.scenario(name), ENGLISH).document))
+        # The pages' recordings are shared by all tests.
+        recorded = scenario_pages.record_scenario(lesson, lesson.scenario(name), ENGLISH)
+        scenarios[name] = json.loads(gzip.decompress(recorded.document))
     script = Path(__file__).with_name("time_charts.js")
     command = [Path(sys.executable).with_name("deno"), "run", "--no-remote", "--no-npm", "--no-lock", script]
     given = json.dumps(scenarios)

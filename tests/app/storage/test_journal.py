@@ -17,7 +17,7 @@ import pytest
 from app.storage import JournalError, JournalFull, Record, SqliteJournal
 from app.storage.journal import FILE, back_up
 from app.storage.lock import FolderLock, FolderTaken
-from app.storage.store import MAX_ROWS
+from app.storage.store import MAX_ROWS, connect
 from tests.app.waiting import wait_until
 from tests.several_servers.servers import postgres_journal
 
@@ -27,6 +27,12 @@ Open = Callable[[], SqliteJournal]
 on_both = pytest.mark.parametrize(
     "open_journal", ["sqlite", pytest.param("postgres", marks=pytest.mark.slow)], indirect=True
 )
+
+
+@pytest.fixture(autouse=True)
+def _with_fsync(monkeypatch):
+    """Open journals as a server does. In all other tests, they do without fsync."""
+    monkeypatch.setattr("app.storage.repair.connect", connect)
 
 
 @pytest.fixture
@@ -132,6 +138,11 @@ def test_concurrent_writes_share_commits(open_journal: Open) -> None:
 def test_deferred_writes_are_flushed_on_close(open_journal: Open) -> None:
     open_journal().write_soon(record("room:a", 0))
     assert open_journal().read("room:a") == [record("room:a", 0)]
+
+
+def test_every_commit_waits_for_the_disk(open_journal: Open) -> None:
+    full = 2
+    assert open_journal()._store._connection.execute("PRAGMA synchronous").fetchone() == (full,)
 
 
 @on_both

@@ -8,10 +8,8 @@ from dataclasses import replace
 
 import pytest
 
-from app.learning.lesson_tools.trial import do_nothing, solve
+from app.learning.lesson_tools.trial import do_nothing
 from app.learning.lessons import Scenario
-from app.learning.lessons.document import question_document
-from app.learning.lessons.questions.prediction import Prediction
 from tests.catalogue import built_in_lessons
 from tests.lessons.samples import Room
 
@@ -32,33 +30,9 @@ def test_steps_cover_timeout_votes_split_vote_and_authority(scenario: Scenario) 
     assert all(question.aim for question in scenario.questions)
 
 
-def test_solution_earns_full_points(scenario: Scenario) -> None:
-    progress = solve(scenario).progress
-    assert progress.is_complete
-    assert progress.points == progress.possible_points
-
-
 def test_doing_nothing_reaches_no_goal(scenario: Scenario) -> None:
     progress = do_nothing(scenario).progress
     assert (progress.step, progress.points) == (0, 0)
-
-
-@pytest.mark.parametrize("number", [1, 2])
-def test_wrong_prediction_gets_feedback_and_does_not_block_progress(scenario: Scenario, number: int) -> None:
-    def wrong(asked: object) -> str:
-        question = next(question for question in scenario.questions if question is asked)
-        assert isinstance(question, Prediction)
-        return [option.id for option in question.options if option.id != question.answer][number - 1]
-
-    progress = solve(scenario, wrong).progress
-    assert progress.is_complete
-    for question in scenario.questions:
-        told = question_document(question, progress)
-        assert told["state"] == "wrong"
-        assert str(told["feedback"]).count(". ") >= 1
-        assert not any(
-            "{" in text for text in (told["feedback"], told["prompt"], *[o["says"] for o in told["options"]])
-        )
 
 
 @pytest.mark.parametrize("seed", range(12))

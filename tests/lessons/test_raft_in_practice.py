@@ -1,4 +1,4 @@
-"""Tests that lesson 3 and the capstone work with other seeds and give feedback on wrong answers."""
+"""Tests that lesson 3 and the capstone work with other seeds and other plans."""
 
 from __future__ import annotations
 
@@ -12,10 +12,8 @@ from app.learning.lesson_tools.rehearsal import rehearse
 from app.learning.lesson_tools.trial import solve
 from app.learning.lessons import Lesson, Scenario
 from app.learning.lessons.acts import read_act
-from app.learning.lessons.document import question_document
 from app.learning.lessons.model import Step
 from tests.catalogue import built_in_lessons
-from tests.lessons.wrong import wrong
 
 
 def lesson(name: str) -> Lesson:
@@ -46,20 +44,6 @@ def test_a_scenario_takes_five_to_twelve_minutes_and_asks_three_or_four_question
     # In a step about the figure of leases, the learner moves its slider and leaves the cluster alone.
     in_the_run = [step for step in scenario.steps if "leases" not in step.layout.views]
     assert all(step.acts and step.reveal for step in in_the_run if step.id not in WITHOUT_A_PAUSE)
-
-
-@each_scenario
-@pytest.mark.slow
-def test_wrong_predictions_get_feedback_and_do_not_block_progress(scenario: Scenario) -> None:
-    choose = wrong(scenario, -1)
-    progress = solve(scenario, choose).progress
-    assert progress.is_complete
-    for question in scenario.questions:
-        told = question_document(question, progress)
-        assert told["state"] == "wrong"
-        assert question.instead(choose(question)).split("}")[-1] in str(told["feedback"])
-        says = [told["prompt"], told["feedback"], *[option["says"] for option in told["options"]]]
-        assert not any("{" in str(text) for text in says)
 
 
 def test_the_core_scenarios_leave_plans_to_the_learner_and_ask_on_the_picture() -> None:

@@ -1,4 +1,4 @@
-"""Tests for lesson 2, using each scenario's solution, wrong predictions and alternative solutions."""
+"""Tests for lesson 2, using other seeds and alternative solutions."""
 
 from __future__ import annotations
 
@@ -13,12 +13,9 @@ from app.learning.lesson_tools.trial import solve
 from app.learning.lessons import Scenario
 from app.learning.lessons.acts import read_act
 from app.learning.lessons.conditions import operand
-from app.learning.lessons.document import question_document
-from app.learning.lessons.questions.base import START
 from raft_core.script import View, parse_predicate
 from tests.catalogue import built_in_lessons
 from tests.lessons.samples import Room
-from tests.lessons.wrong import wrong
 
 SECOND = 1_000_000
 LESSON = built_in_lessons().lesson("the-raft-algorithm")
@@ -84,34 +81,6 @@ def test_scenario_is_short_and_has_enough_goals_and_questions(name: str) -> None
     assert all(question.aim for question in scenario.questions)
     # Without a conclusion, the explanation of the question stands beside the figure.
     assert all(step.acts and (step.reveal or step.question) and step.notes for step in scenario.steps)
-
-
-@pytest.mark.parametrize("name", SCENARIOS)
-@pytest.mark.slow
-def test_solution_earns_full_points_and_questions_open_after_their_step_begins(name: str) -> None:
-    trial = play_detours(solve(scenario_of(name)))
-    assert trial.progress.points == trial.progress.possible_points
-    for step in range(1, len(scenario_of(name).steps)):
-        question = scenario_of(name).steps[step].question
-        # A question that is asked at the start on purpose comes before an action that would give its answer away.
-        if question is not None and question.ask != START:
-            assert trial.asked[question.id].position > trial.began[step]
-
-
-@pytest.mark.parametrize("number", [1, 2])
-@pytest.mark.parametrize("name", SCENARIOS)
-@pytest.mark.slow
-def test_wrong_predictions_get_feedback_and_do_not_block_progress(name: str, number: int) -> None:
-    scenario = scenario_of(name)
-    choose = wrong(scenario, number - 1)
-    progress = play_detours(solve(scenario, choose), choose).progress
-    assert progress.is_complete
-    for question in scenario.questions:
-        told = question_document(question, progress)
-        assert told["state"] == "wrong"
-        texts = (told["feedback"], told["prompt"], *[option["says"] for option in told["options"]])
-        assert not any("{" in str(text) for text in texts)
-        assert len(str(told["feedback"])) > len(question.because(None, question.answer))
 
 
 @pytest.mark.parametrize("seed", range(8))

@@ -8,17 +8,13 @@ from dataclasses import replace
 
 import pytest
 
-from app.learning.lesson_tools.rehearsal import play_detours
 from app.learning.lesson_tools.trial import do_nothing, solve
-from app.learning.lessons import Scenario
 from app.learning.lessons.conditions import operand
-from app.learning.lessons.document import question_document
 from app.learning.lessons.lab_moves import plan_lab_moves
 from raft_core.diagnosis.valence import Valence
 from raft_core.script import View, parse_predicate
 from tests.catalogue import built_in_lessons
 from tests.lessons.samples import Room
-from tests.lessons.wrong import wrong
 
 SECOND = 1_000_000
 TIMEOUT_US = 300 * SECOND
@@ -87,33 +83,11 @@ def test_scenarios_are_in_order_and_have_enough_goals_and_questions() -> None:
 
 
 @pytest.mark.parametrize("name", SCENARIOS)
-def test_solution_earns_full_points(name: str) -> None:
-    progress = solve(LESSON.scenario(name)).progress
-    assert progress.is_complete
-    assert progress.points == progress.possible_points
-
-
-@pytest.mark.parametrize("name", SCENARIOS)
 def test_doing_nothing_reaches_no_goal(name: str) -> None:
     scenario = LESSON.scenario(name)
     progress = do_nothing(scenario).progress
     # The step after a detour begins together with it.
     assert (progress.step, progress.points) == (int(scenario.steps[0].is_detour), 0)
-
-
-@pytest.mark.parametrize("number", [1, 2])
-@pytest.mark.parametrize("name", SCENARIOS)
-@pytest.mark.slow
-def test_wrong_prediction_gets_feedback_and_does_not_block_progress(name: str, number: int) -> None:
-    scenario: Scenario = LESSON.scenario(name)
-    choose = wrong(scenario, number - 1)
-    progress = play_detours(solve(scenario, choose), choose).progress
-    assert progress.is_complete
-    for question in scenario.questions:
-        told = question_document(question, progress)
-        assert told["state"] == "wrong"
-        assert str(told["feedback"]).count(".") >= 2
-        assert "{" not in f"{told['feedback']} {told['prompt']} {[option['says'] for option in told['options']]}"
 
 
 @pytest.mark.parametrize("seed", SEEDS)

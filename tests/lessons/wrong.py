@@ -5,7 +5,7 @@ from __future__ import annotations
 from itertools import permutations
 
 from app.learning.lesson_tools.rehearsal import play_detours
-from app.learning.lesson_tools.trial import Chooser, solve
+from app.learning.lesson_tools.trial import Chooser, LessonTrial, solve
 from app.learning.lessons import Question, Scenario
 from app.learning.lessons.questions.design import Design
 from app.learning.lessons.questions.number import Number
@@ -13,9 +13,12 @@ from app.learning.lessons.questions.order import Order
 from app.learning.lessons.questions.prediction import Prediction
 
 
-def wrong(scenario: Scenario, number: int) -> Chooser:
-    """Return a chooser that picks the wrong answer at index `number`, wrapping around if there are fewer."""
-    asked = play_detours(solve(scenario)).progress
+def wrong(scenario: Scenario, number: int, solved: LessonTrial | None = None) -> Chooser:
+    """Return a chooser that picks the wrong answer at index `number`, wrapping around if there are fewer.
+
+    `solved` is the scenario's solution with its detours, if the caller has already played it.
+    """
+    asked = (solved or play_detours(solve(scenario))).progress
 
     def choose(question: Question) -> str:
         if isinstance(question, Design):

@@ -1,18 +1,17 @@
-"""The evidence under a verdict is the event that decided it, and predicted consistency checks come true."""
+"""The evidence under a verdict is the event that decided it, and predicted consistency checks come true.
+
+`tests/lessons/test_the_course.py` checks the evidence in every built-in scenario.
+"""
 
 import pytest
 
 from app.learning.explain.arrival import check_requests
 from app.learning.explain.evidence import evidence, refusal_evidence
-from app.learning.lesson_tools.trial import solve
-from app.learning.lessons.answers import deciding_condition
 from raft_core.event import EntriesRejected
 from raft_core.messages import AppendEntries
-from raft_core.script import View, parse, parse_predicate, run
-from tests.catalogue import built_in_lessons
+from raft_core.script import parse, parse_predicate, run
 from tests.sim.chaos import chaotic_session
 
-SCENARIOS = [scenario for lesson in built_in_lessons().working for scenario in lesson.scenarios if scenario.questions]
 LED = "cluster S1 S2 S3 timers=manual{}\ntimeout S1\nsettle\n"
 
 
@@ -24,35 +23,6 @@ def played(script):
 
 def evidence_at_end(session, condition):
     return evidence(session, session.main, session.main.last_position, parse_predicate(condition))
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize("scenario", SCENARIOS, ids=lambda scenario: scenario.id)
-def test_evidence_is_about_what_the_condition_reads(scenario):
-    trial = solve(scenario)
-    session, branch = trial.session, trial.branch
-    for answer in trial.progress.given:
-        condition = deciding_condition(answer)
-        if condition is None or any(name.field == "refused" for name in condition.names):
-            continue
-        found = evidence(session, branch, answer.decided_at, condition)
-        before, after = [
-            View(session.timeline.world(branch, position), session.checks_at(branch, position))
-            for position in (found.position - 1, found.position)
-        ]
-        if "ignored" in found.headline:
-            assert found.verdict.rule == "hears_candidate"
-            continue
-        changed = [name for name in condition.names if name.value(before) != name.value(after)]
-        assert changed, (answer.question.id, found.headline)
-        assert condition.holds(after), answer.question.id
-        if any(name.field == "metrics" for name in condition.names):
-            assert found.headline.startswith("Decided by the metrics at "), (answer.question.id, found.headline)
-            assert (found.is_event, found.verdict) == (False, None)
-        elif all(name.owner for name in changed):
-            assert any(name.owner in found.headline for name in changed), (answer.question.id, found.headline)
-        if any(name.field == "violated" for name in changed):
-            assert any(finding.says in found.headline for finding in after.checks.findings), answer.question.id
 
 
 def test_a_violation_is_explained_by_the_rule_that_was_left_out():
@@ -97,18 +67,3 @@ def test_the_predicted_consistency_check_is_what_happens_on_delivery():
                 assert predicted.holds != any(isinstance(event, EntriesRejected) for event in step.events)
                 outcomes.add(predicted.holds)
     assert outcomes == {True, False}
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("scenario", "question", "says"),
-    [
-        ("both-sides-of-a-cut", "what-becomes", "discarded ind"),
-        ("one-server-at-a-time", "removed", "stepped down"),
-        ("handing-over", "what-first", "S3 added ind"),
-    ],
-)
-def test_evidence_shows_the_event_that_the_right_option_names(scenario, question, says):
-    trial = solve(next(each for each in SCENARIOS if each.id == scenario))
-    answer = next(each for each in trial.progress.given if each.question.id == question)
-    assert says in evidence(trial.session, trial.branch, answer.decided_at, deciding_condition(answer)).headline

@@ -20,27 +20,6 @@ REWORDED = {"confirmed": "acknowledged", "confirms": "acknowledges", "does not":
 """The wording that has changed since. Only texts that a release stored with the work keep the old one."""
 
 
-@pytest.fixture
-def expected(release, tmp_path):
-    return unpack(release, tmp_path)
-
-
-@pytest.fixture
-def term(expected, serve):
-    served = serve(**FOREVER)
-    admin = person(served)
-    admin.ask("POST", "/api/instructor", {"key": expected["instructor_key"]})
-    return Term(served, expected["course"]["path"].rpartition("/")[2], admin, admin)
-
-
-@pytest.fixture
-def students(expected, term):
-    found = {name: person(term.served) for name in expected["course"]["cookies"]}
-    for name, who in found.items():
-        who.client.cookies = expected["course"]["cookies"][name]
-    return found
-
-
 def reworded(document):
     text = json.dumps({name: document[name] for name in document.keys() & {"says", "why", "first_rule", "mistakes"}})
     for old, new in REWORDED.items():
@@ -55,9 +34,8 @@ def grades_in(gradebook):
     )
 
 
-@pytest.mark.parametrize("release", RELEASES[2:])
-def test_grades_are_unchanged_even_when_they_are_computed_again(expected, term):
-    then = expected["course"]
+def check_grades(then, term):
+    """Check that the grades are unchanged, even when they are computed again."""
     assert {each["kind"] for each in then["gradebook"]["assignments"]} == set(term.served.context.courses.kinds)
 
     async def discard_grades():
@@ -74,9 +52,12 @@ def test_grades_are_unchanged_even_when_they_are_computed_again(expected, term):
     assert {each["student"]: [each["score"], each["possible"]] for each in totals} == then["homework"]["scores"]
 
 
-@pytest.mark.parametrize("release", RELEASES[2:])
-def test_problems_and_verdicts_are_unchanged_and_open_problems_can_be_solved(expected, term, students):
-    for then in expected["course"]["problems"]:
+def check_problems(course, term):
+    """Check that the problems and verdicts are unchanged, and that open problems can be solved."""
+    students = {name: person(term.served) for name in course["cookies"]}
+    for name, who in students.items():
+        who.client.cookies = course["cookies"][name]
+    for then in course["problems"]:
         who, path = students[then["who"]], then["path"]
         which = (then["type"], then["level"], then["seed"])
         shown = who.ask("GET", path)
@@ -96,14 +77,12 @@ def test_problems_and_verdicts_are_unchanged_and_open_problems_can_be_solved(exp
                 part = verdict["next_part"]
 
     # An open quiz gives students no verdicts, but staff see its score.
-    titles = [each["title"] for each in expected["course"]["gradebook"]["assignments"]]
+    titles = [each["title"] for each in course["gradebook"]["assignments"]]
     assert term.column(titles.index("Open quiz"))["student a"] == 100
 
 
-@pytest.mark.parametrize("release", RELEASES[7:])
-def test_merged_students_keep_their_points_and_tries(expected, term):
-    then = expected["merged"]
-    term = Term(term.served, then["path"].rpartition("/")[2], term.admin, term.admin)
+def check_merged_students(then, term):
+    """Check that merged students keep their points and tries."""
     term.settle()
     assert grades_in(term.owner.ask("GET", f"{term.path}/gradebook")) == grades_in(then["gradebook"])
     rounds = term.owner.ask("GET", f"{term.path}/understanding")["rounds"]
@@ -112,3 +91,17 @@ def test_merged_students_keep_their_points_and_tries(expected, term):
             assert mistake.items() >= old.items() or mistake.items() >= reworded(old).items()
         for row, old in zip(summary["students"], before["students"], strict=True):
             assert row.items() >= old.items() or row.items() >= reworded(old).items()
+
+
+@pytest.mark.parametrize("release", RELEASES[2:])
+def test_grades_verdicts_and_open_problems_are_unchanged(release, tmp_path, serve):
+    def open_course(then):
+        return then, Term(admin.served, then["path"].rpartition("/")[2], admin, admin)
+
+    expected = unpack(release, tmp_path)
+    admin = person(serve(**FOREVER))
+    admin.ask("POST", "/api/instructor", {"key": expected["instructor_key"]})
+    check_grades(*open_course(expected["course"]))
+    check_problems(*open_course(expected["course"]))
+    if release in RELEASES[7:]:
+        check_merged_students(*open_course(expected["merged"]))

@@ -5,6 +5,7 @@
 
 import json
 import re
+from functools import cache
 from typing import Annotated, get_origin, get_type_hints
 
 import pytest
@@ -20,6 +21,7 @@ OF_ONE_STUDENT = ("handed-in", "course-project", "course-source", "course-reason
 """The streams that are deleted as a whole with their student."""
 
 
+@cache
 def marks_of(typed):
     hints = get_type_hints(typed, include_extras=True)
     return {name: hint.__metadata__[0] for name, hint in hints.items() if get_origin(hint) is Annotated}

@@ -15,6 +15,7 @@ from zipfile import ZipFile
 
 import pytest
 
+from app.teaching.lectures.archive import list_jobs
 from tests.app.classmates import person
 from tests.app.released_data import FOREVER, RELEASES, check_unchanged, unpack
 from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
@@ -100,11 +101,19 @@ def follow_links(served, links):
     return found
 
 
+async def keep_rooms_loaded(session):
+    """Load a lecture's rooms again. Otherwise, each further export would load and unload every student's room."""
+    for job in list_jobs(session, None):
+        await session.load_room(job.room)
+
+
 def export_session(teacher, path):
     """Return the points and every export of a class or homework."""
     if is_class := path.startswith("/api/classes"):
         teacher.ask("POST", f"{path}/owner", {})
     totals = teacher.ask("POST", f"{path}/grades", {"form": "totals"})
+    if is_class:
+        teacher.served.run(keep_rooms_loaded(teacher.served.context.lectures.find(path.rpartition("/")[2])))
     found = {
         "points": sorted(pick(each, "student", "id", "lesson", "score", "possible") for each in totals["students"]),
         "settings": pick(totals, "weights", "missing", "expires_at"),

@@ -1,9 +1,10 @@
 """Runs scripts, and asks the browser's code what it says about their frames."""
 
-import json
 import subprocess
 import sys
 from pathlib import Path
+
+import orjson
 
 from app.common.languages import ENGLISH
 from app.lab.live.broadcast import Broadcast
@@ -30,8 +31,8 @@ def told(broadcasts, views=None, **view):
     """Return the texts after each step of each run. `view` has fields of the view model, and `views` those of each."""
     runs = [
         {
-            "keyframe": json.loads(broadcast.keyframe(broadcast.active.branch, 0)),
-            "steps": [step for frame in broadcast.active.frames for step in json.loads(frame.text)["steps"]],
+            "keyframe": orjson.loads(broadcast.keyframe(broadcast.active.branch, 0)),
+            "steps": [step for frame in broadcast.active.frames for step in orjson.loads(frame.text)["steps"]],
             "view": views and views[number],
         }
         for number, broadcast in enumerate(broadcasts)
@@ -42,5 +43,5 @@ def told(broadcasts, views=None, **view):
 def told_of_frames(runs, program=PROGRAM, **view):
     """Return the same for runs that are given as their `keyframe` and `steps`."""
     command = [Path(sys.executable).with_name("deno"), "run", "--no-remote", "--no-npm", "--no-lock", program]
-    given = json.dumps({"sentences": ENGLISH.of_events(), "runs": runs, "view": {"playing": True, **view}})
-    return json.loads(subprocess.run(command, input=given, stdout=subprocess.PIPE, text=True, check=True).stdout)
+    given = orjson.dumps({"sentences": ENGLISH.of_events(), "runs": runs, "view": {"playing": True, **view}})
+    return orjson.loads(subprocess.run(command, input=given, stdout=subprocess.PIPE, check=True).stdout)

@@ -4,13 +4,14 @@ deno receives a room's frames as a browser does. The expected band comes from th
 from the first moment at which a commitIndex covers it.
 """
 
-import json
 import subprocess
 import sys
 from collections import Counter
+from functools import cached_property
 from pathlib import Path
 from random import Random
 
+import orjson
 import pytest
 
 from app.lab.live.broadcast import Broadcast
@@ -82,17 +83,20 @@ class Run:
                 assert world.server(event.server).node.log.last_index >= len(committed)
         self.moments[branch.id, step.position] = world, committed, repeats
 
+    @cached_property
+    def steps(self):
+        return {
+            name: [step for frame in stream.frames for step in orjson.loads(frame.text)["steps"]]
+            for name, stream in self.broadcast.streams.items()
+        }
+
     def viewer(self, branch, joined):
         """Return the frames of a viewer who joins at a position, and the moments to look at, in random order."""
-        streams = self.broadcast.streams if branch.parent is None else {branch.id: self.broadcast.streams[branch.id]}
-        steps = {
-            name: [step for frame in stream.frames for step in json.loads(frame.text)["steps"]]
-            for name, stream in streams.items()
-        }
+        steps = self.steps if branch.parent is None else {branch.id: self.steps[branch.id]}
         known = [(name, position) for name, position in self.moments if name in steps and position >= joined]
         return {
             "branches": [one.model_dump() for one in self.broadcast.branches()],
-            "keyframe": json.loads(self.broadcast.keyframe(branch, joined)),
+            "keyframe": orjson.loads(self.broadcast.keyframe(branch, joined)),
             "steps": {name: [step for step in own if step["position"] > joined] for name, own in steps.items()},
             "ask": [(branch.id, joined), *self.random.sample(known, len(known) // 3)],
         }
@@ -140,9 +144,9 @@ def test_the_band_shows_what_is_committed_to_every_viewer():
     ]
     viewers = [run.viewer(branch, joined) for run, branch, joined in joins]
     command = [Path(sys.executable).with_name("deno"), "run", "--no-remote", "--no-npm", "--no-lock", SCRIPT]
-    output = subprocess.run(command, input=json.dumps(viewers), capture_output=True, text=True, check=True).stdout
+    output = subprocess.run(command, input=orjson.dumps(viewers), capture_output=True, check=True).stdout
     seen = Counter()
-    for (run, _, _), viewer, answers in zip(joins, viewers, json.loads(output), strict=True):
+    for (run, _, _), viewer, answers in zip(joins, viewers, orjson.loads(output), strict=True):
         for place, shown in zip(viewer["ask"], answers, strict=True):
             check_moment(run.moments[place], shown, seen)
     assert all(seen[kind] for kind in ("forgotten", "outdated", "broken", "compacted", "repeat", "change")), seen

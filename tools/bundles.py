@@ -8,6 +8,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator, Mapping
+from functools import cache
 from pathlib import Path
 from typing import Final
 
@@ -43,10 +44,11 @@ def page_entries() -> set[str]:
 
 def all_scripts() -> Iterator[tuple[str, str]]:
     """Yield the name and code of every script that a browser can load."""
+    read = cache(lambda path: (MODULES / path).read_text(encoding="utf-8"))
     pending = sorted(page_entries())
     while pending:
         name = pending.pop()
-        script = link(lambda path: (MODULES / path).read_text(encoding="utf-8"), name)
+        script = link(read, name)
         yield name, script.code
         targets = {target for module in script.modules for target in module.dynamic_imports}
         pending += [f"{name}{SEPARATOR}{target}" for target in sorted(targets)]

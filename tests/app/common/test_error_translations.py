@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import json
 import pickle
 import re
@@ -25,6 +24,7 @@ from raft_core.trace.read import TraceError, read_trace
 from tests.app.browser import Browser, opened
 from tests.app.classmates import presenter, student
 from tests.app.conftest import MakeSettings, Serve
+from tests.app.round_player import story
 from tests.app.watching import ask
 from tests.app.why_rooms import REFUSAL, played
 from tests.catalogue import built_in_lessons
@@ -87,30 +87,28 @@ def test_bad_scripts_are_explained_in_chinese(client: Browser) -> None:
         assert_chinese(error["says"], error["legal"])
 
 
-def test_bad_directives_are_explained_in_chinese(make_settings: MakeSettings) -> None:
-    async def story() -> None:
-        room = await played(make_settings, REFUSAL)
-        viewer = room.enter("control", CHINESE)
-        for line in BAD_LINES:
-            with pytest.raises(RequestError) as raised:
-                await ask(room, viewer, type="intervene", request=1, branch="main", directive=line, position=None)
-            error = raised.value.spoken(CHINESE)
-            assert_chinese(error.says, error.legal)
-
-    asyncio.run(story())
+@story
+async def test_bad_directives_are_explained_in_chinese(make_settings: MakeSettings) -> None:
+    room = await played(make_settings, REFUSAL)
+    viewer = room.enter("control", CHINESE)
+    for line in BAD_LINES:
+        with pytest.raises(RequestError) as raised:
+            await ask(room, viewer, type="intervene", request=1, branch="main", directive=line, position=None)
+        error = raised.value.spoken(CHINESE)
+        assert_chinese(error.says, error.legal)
 
 
 @pytest.mark.plain
-def test_endless_settle_is_explained_in_chinese(make_settings: MakeSettings, monkeypatch: pytest.MonkeyPatch) -> None:
-    async def story() -> None:
-        room = await played(make_settings, REFUSAL, "timeout S3")
-        viewer = room.enter("control", CHINESE)
-        monkeypatch.setattr("raft_core.sim.timeline.MAX_SETTLE_STEPS", 1)
-        with pytest.raises(RequestError, match=r"^The cluster didn't settle within 1 steps\.$") as raised:
-            await ask(room, viewer, type="intervene", request=1, branch="main", directive="settle", position=None)
-        assert_chinese(raised.value.spoken(CHINESE).says)
-
-    asyncio.run(story())
+@story
+async def test_endless_settle_is_explained_in_chinese(
+    make_settings: MakeSettings, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    room = await played(make_settings, REFUSAL, "timeout S3")
+    viewer = room.enter("control", CHINESE)
+    monkeypatch.setattr("raft_core.sim.timeline.MAX_SETTLE_STEPS", 1)
+    with pytest.raises(RequestError, match=r"^The cluster didn't settle within 1 steps\.$") as raised:
+        await ask(room, viewer, type="intervene", request=1, branch="main", directive="settle", position=None)
+    assert_chinese(raised.value.spoken(CHINESE).says)
 
 
 @pytest.mark.parametrize("trace", ["hello", '{"type": "x"}', '{"type": "header"}', '{"type":"signature","value":""}'])

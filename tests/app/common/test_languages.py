@@ -22,6 +22,7 @@ from raft_core import event as happened
 from raft_core.phrase import Text, Texts
 from tests.app.browser import Browser
 from tests.app.conftest import MakeSettings
+from tests.app.round_player import story
 from tests.app.watching import ask
 from tests.app.why_rooms import REFUSAL, find, played
 
@@ -136,47 +137,39 @@ def test_error_page_is_translated(client: Browser) -> None:
     assert "/nowhere 处什么也没有。" in page.text
 
 
-def test_explanation_is_translated(make_settings: MakeSettings) -> None:
-    async def story() -> None:
-        room = await played(make_settings, REFUSAL, "timeout S3", "deliver S3>S1 RequestVote")
-        position = find(room, happened.VoteRefused).position
-        told = {}
-        for tag in ("en", "zh-CN"):
-            viewer = room.enter("watch", LANGUAGES.words(tag))
-            why = await ask(room, viewer, type="explain", request=1, branch="main", position=position)
-            told[tag] = why["headline"]
-        assert told == {"en": "S1 refused to vote for S3 in term 3.", "zh-CN": "S1 在任期 3 拒绝投票给 S3。"}
-
-    asyncio.run(story())
-
-
-def test_translated_verdict_includes_its_operands(make_settings: MakeSettings) -> None:
-    async def story() -> None:
-        room = await played(make_settings, REFUSAL, "timeout S3", "deliver S3>S1 RequestVote")
-        position = find(room, happened.VoteRefused).position
-        viewer = room.enter("watch", LANGUAGES.words("zh-CN"))
+@story
+async def test_explanation_is_translated(make_settings: MakeSettings) -> None:
+    room = await played(make_settings, REFUSAL, "timeout S3", "deliver S3>S1 RequestVote")
+    position = find(room, happened.VoteRefused).position
+    told = {}
+    for tag in ("en", "zh-CN"):
+        viewer = room.enter("watch", LANGUAGES.words(tag))
         why = await ask(room, viewer, type="explain", request=1, branch="main", position=position)
-        verdict = next(each for each in why["verdicts"] if each["rule"] == "may_grant_vote")
-        assert verdict["title"].startswith("S1 投出它的选票吗")
-        says = [clause["says"] for clause in verdict["clauses"]]
-        assert not [text for text in says if re.search(r"[a-z]{3} [a-z]{2}", text)], says
-        assert re.search(r"[一-鿿]", why["text"])
-        assert "Is the" not in why["text"]
-
-    asyncio.run(story())
+        told[tag] = why["headline"]
+    assert told == {"en": "S1 refused to vote for S3 in term 3.", "zh-CN": "S1 在任期 3 拒绝投票给 S3。"}
 
 
-def test_refusal_is_translated(make_settings: MakeSettings) -> None:
-    async def story() -> None:
-        room = await played(make_settings, REFUSAL)
-        viewer = room.enter("control", LANGUAGES.words("zh-CN"))
-        refused = await ask(
-            room, viewer, type="intervene", request=1, branch="main", directive="restart S1", position=None
-        )
-        assert refused["type"] == "refused"
-        assert refused["says"].startswith("S1 正在运行")
+@story
+async def test_translated_verdict_includes_its_operands(make_settings: MakeSettings) -> None:
+    room = await played(make_settings, REFUSAL, "timeout S3", "deliver S3>S1 RequestVote")
+    position = find(room, happened.VoteRefused).position
+    viewer = room.enter("watch", LANGUAGES.words("zh-CN"))
+    why = await ask(room, viewer, type="explain", request=1, branch="main", position=position)
+    verdict = next(each for each in why["verdicts"] if each["rule"] == "may_grant_vote")
+    assert verdict["title"].startswith("S1 投出它的选票吗")
+    says = [clause["says"] for clause in verdict["clauses"]]
+    assert not [text for text in says if re.search(r"[a-z]{3} [a-z]{2}", text)], says
+    assert re.search(r"[一-鿿]", why["text"])
+    assert "Is the" not in why["text"]
 
-    asyncio.run(story())
+
+@story
+async def test_refusal_is_translated(make_settings: MakeSettings) -> None:
+    room = await played(make_settings, REFUSAL)
+    viewer = room.enter("control", LANGUAGES.words("zh-CN"))
+    refused = await ask(room, viewer, type="intervene", request=1, branch="main", directive="restart S1", position=None)
+    assert refused["type"] == "refused"
+    assert refused["says"].startswith("S1 正在运行")
 
 
 def test_translated_api_error_keeps_its_code(client: Browser) -> None:
@@ -193,14 +186,12 @@ def test_rulebook_is_translated(client: Browser) -> None:
     assert [story for story in stories if not re.search(r"[一-鿿]", story)] == []
 
 
-def test_viewer_receives_translations_of_checker_messages(make_settings: MakeSettings) -> None:
-    async def story() -> None:
-        room = await played(make_settings, REFUSAL)
-        assert room.welcome("watch").phrases == {}
-        phrases = room.welcome("watch", LANGUAGES.words("zh-CN")).phrases
-        assert phrases["found.both_lead"] == "{one} 和 {other} 都领导任期 {term}。"
-
-    asyncio.run(story())
+@story
+async def test_viewer_receives_translations_of_checker_messages(make_settings: MakeSettings) -> None:
+    room = await played(make_settings, REFUSAL)
+    assert room.welcome("watch").phrases == {}
+    phrases = room.welcome("watch", LANGUAGES.words("zh-CN")).phrases
+    assert phrases["found.both_lead"] == "{one} 和 {other} 都领导任期 {term}。"
 
 
 @pytest.mark.parametrize(

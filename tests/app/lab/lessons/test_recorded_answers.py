@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 from typing import TYPE_CHECKING
 
 import pytest
@@ -20,6 +19,7 @@ from app.teaching.lectures.state import Private
 from raft_core.trace.read import read_trace
 from raft_core.trace.record import write_trace
 from tests.app.lesson_rooms import lesson_room, opened
+from tests.app.round_player import story
 from tests.app.watching import ask, encoded
 from tests.catalogue import built_in_lessons
 
@@ -84,88 +84,78 @@ ALL_RIGHT = {"room": "right", "grade": "right", "page": "right"}
 
 
 @pytest.mark.slow
-def test_answer_counts_on_a_branch_that_asks_the_question_later(make_settings: MakeSettings) -> None:
-    async def story() -> None:
-        settings = make_settings(max_rate=10_000)
-        room, viewer, elected = await two_are_left(settings)
-        await answer(room, viewer, QUESTION, "no")
-        await do(room, viewer, "run 20s")
-        await do(room, viewer, "crash S1", position=elected)
-        await do(room, viewer, "client c1 get x read=local", "client c2 get x read=local", "crash S2", "crash S3")
-        await do(room, viewer, "run 20s")
-        assert await replayed(room, settings) == ALL_RIGHT
-
-    asyncio.run(story())
+@story
+async def test_answer_counts_on_a_branch_that_asks_the_question_later(make_settings: MakeSettings) -> None:
+    settings = make_settings(max_rate=10_000)
+    room, viewer, elected = await two_are_left(settings)
+    await answer(room, viewer, QUESTION, "no")
+    await do(room, viewer, "run 20s")
+    await do(room, viewer, "crash S1", position=elected)
+    await do(room, viewer, "client c1 get x read=local", "client c2 get x read=local", "crash S2", "crash S3")
+    await do(room, viewer, "run 20s")
+    assert await replayed(room, settings) == ALL_RIGHT
 
 
 @pytest.mark.slow
-def test_late_answer_counts_on_a_branch_that_decides_the_question_earlier(make_settings: MakeSettings) -> None:
-    async def story() -> None:
-        settings = make_settings(max_rate=10_000)
-        room, viewer, _ = await two_are_left(settings)
-        asked = room.branch.last_position
-        await do(room, viewer, *(f"client c1 get x{number} read=local" for number in range(60)))
-        await answer(room, viewer, QUESTION, "no")
-        await do(room, viewer, "client c2 get x read=local", position=asked)
-        await do(room, viewer, "run 20s")
-        assert room.branch.parent is not None
-        assert await replayed(room, settings) == ALL_RIGHT
-
-    asyncio.run(story())
+@story
+async def test_late_answer_counts_on_a_branch_that_decides_the_question_earlier(make_settings: MakeSettings) -> None:
+    settings = make_settings(max_rate=10_000)
+    room, viewer, _ = await two_are_left(settings)
+    asked = room.branch.last_position
+    await do(room, viewer, *(f"client c1 get x{number} read=local" for number in range(60)))
+    await answer(room, viewer, QUESTION, "no")
+    await do(room, viewer, "client c2 get x read=local", position=asked)
+    await do(room, viewer, "run 20s")
+    assert room.branch.parent is not None
+    assert await replayed(room, settings) == ALL_RIGHT
 
 
 @pytest.mark.slow
-def test_answer_counts_on_a_branch_that_ends_before_its_position(
+@story
+async def test_answer_counts_on_a_branch_that_ends_before_its_position(
     make_settings: MakeSettings,
 ) -> None:
-    async def story() -> None:
-        settings = make_settings(max_rate=10_000)
-        room = await lesson_room(settings)
-        viewer = room.enter("control")
-        await answer(room, viewer, "what-a-timeout-does", "stands")
-        await do(room, viewer, "timeout S4")
-        elected = room.branch.last_position
-        await do(room, viewer, *(f"client c1 get x{number} read=local" for number in range(90)))
-        await do(room, viewer, "crash S1", "crash S2", "crash S3")
-        await answer(room, viewer, QUESTION, "no")
-        given = room.branch.last_position
-        await do(room, viewer, "crash S1", position=elected)
-        await do(room, viewer, "crash S2", "crash S3", "run 10s")
-        assert room.branch.last_position < given
-        assert await replayed(room, settings) == ALL_RIGHT
-
-    asyncio.run(story())
+    settings = make_settings(max_rate=10_000)
+    room = await lesson_room(settings)
+    viewer = room.enter("control")
+    await answer(room, viewer, "what-a-timeout-does", "stands")
+    await do(room, viewer, "timeout S4")
+    elected = room.branch.last_position
+    await do(room, viewer, *(f"client c1 get x{number} read=local" for number in range(90)))
+    await do(room, viewer, "crash S1", "crash S2", "crash S3")
+    await answer(room, viewer, QUESTION, "no")
+    given = room.branch.last_position
+    await do(room, viewer, "crash S1", position=elected)
+    await do(room, viewer, "crash S2", "crash S3", "run 10s")
+    assert room.branch.last_position < given
+    assert await replayed(room, settings) == ALL_RIGHT
 
 
-def test_private_room_export_includes_every_branch_that_adds_a_goal(make_settings: MakeSettings) -> None:
-    async def story() -> None:
-        wish = OpenRoomRequest(lesson="the-raft-algorithm", scenario="split-votes")
-        room = await open_room(wish, built_in_lessons(), make_settings(max_rate=10_000), Metrics(), Workers())
-        viewer, guide = room.enter("control"), room.guide
-        assert guide is not None
-        await do(room, viewer, *(f"restart S{number}" for number in range(1, 6)))
-        await answer(room, viewer, "without-chance", "nobody")
-        await do(room, viewer, "run until max_term = 3", "run 1s", "timeout S3")
-        await answer(room, viewer, "stands-alone", "vote")
-        await do(room, viewer, "run until leader != none")
-        led = room.branch.last_position
-        await do(room, viewer, "run 3s")
-        await do(room, viewer, "crash S5", "client c1 put x 1", "run 3s", position=led)
-        private = Private(room.id, 0, "main", 0, 0)
-        first, second = entries_of_private_room(room, private)
-        goals = [set(entry.extras.goals) for entry in (first, second)]
-        assert [{"all-follow", "written"} & met for met in goals] == [{"written"}, {"all-follow"}], (
-            "the branch on show comes first"
-        )
-
-    asyncio.run(story())
+@story
+async def test_private_room_export_includes_every_branch_that_adds_a_goal(make_settings: MakeSettings) -> None:
+    wish = OpenRoomRequest(lesson="the-raft-algorithm", scenario="split-votes")
+    room = await open_room(wish, built_in_lessons(), make_settings(max_rate=10_000), Metrics(), Workers())
+    viewer, guide = room.enter("control"), room.guide
+    assert guide is not None
+    await do(room, viewer, *(f"restart S{number}" for number in range(1, 6)))
+    await answer(room, viewer, "without-chance", "nobody")
+    await do(room, viewer, "run until max_term = 3", "run 1s", "timeout S3")
+    await answer(room, viewer, "stands-alone", "vote")
+    await do(room, viewer, "run until leader != none")
+    led = room.branch.last_position
+    await do(room, viewer, "run 3s")
+    await do(room, viewer, "crash S5", "client c1 put x 1", "run 3s", position=led)
+    private = Private(room.id, 0, "main", 0, 0)
+    first, second = entries_of_private_room(room, private)
+    goals = [set(entry.extras.goals) for entry in (first, second)]
+    assert [{"all-follow", "written"} & met for met in goals] == [{"written"}, {"all-follow"}], (
+        "the branch on show comes first"
+    )
 
 
-def test_lesson_is_not_attached_to_a_trace_with_a_different_setup(make_settings: MakeSettings) -> None:
-    async def story() -> None:
-        room = await lesson_room(make_settings())
-        assert encoded(room.welcome("control"))["lesson"]
-        text = write_trace(room.session, room.branch, header_of(room.id, "the-raft-algorithm/split-votes"))
-        assert lesson_of(read_trace(text), built_in_lessons()) is None
-
-    asyncio.run(story())
+@story
+async def test_lesson_is_not_attached_to_a_trace_with_a_different_setup(make_settings: MakeSettings) -> None:
+    room = await lesson_room(make_settings())
+    assert encoded(room.welcome("control"))["lesson"]
+    text = write_trace(room.session, room.branch, header_of(room.id, "the-raft-algorithm/split-votes"))
+    assert lesson_of(read_trace(text), built_in_lessons()) is None

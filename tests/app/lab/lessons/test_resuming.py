@@ -18,6 +18,7 @@ from raft_core.trace.record import write_trace
 from tests.app.conftest import MakeSettings, Serve
 from tests.app.lesson_rooms import choose, room_at_the_choice
 from tests.app.line import NO_CERTIFICATES
+from tests.app.round_player import story
 from tests.app.watching import encoded
 from tests.lessons.samples import KINDS
 
@@ -56,34 +57,28 @@ async def trace_of_a_lesson(make_settings: MakeSettings, lesson: str = "every-ki
 
 
 @pytest.mark.slow
-def test_resumed_trace_opens_as_a_lesson_rather_than_a_replay(make_settings: MakeSettings) -> None:
-    async def story() -> None:
-        text = await trace_of_a_lesson(make_settings)
-        workers = Workers()
-        room = await open_room(
-            OpenRoomRequest(trace=text, resume=True), load(KINDS), make_settings(), Metrics(), workers
-        )
-        workers.close()
-        welcome = encoded(room.welcome("control"))
-        assert welcome["replay"] is None
-        assert welcome["lesson"]["scenario"]["id"] == "a-design"
-        assert room.guide is not None
-        assert room.guide.held(room.branch) is None
-
-    asyncio.run(story())
+@story
+async def test_resumed_trace_opens_as_a_lesson_rather_than_a_replay(make_settings: MakeSettings) -> None:
+    text = await trace_of_a_lesson(make_settings)
+    workers = Workers()
+    room = await open_room(OpenRoomRequest(trace=text, resume=True), load(KINDS), make_settings(), Metrics(), workers)
+    workers.close()
+    welcome = encoded(room.welcome("control"))
+    assert welcome["replay"] is None
+    assert welcome["lesson"]["scenario"]["id"] == "a-design"
+    assert room.guide is not None
+    assert room.guide.held(room.branch) is None
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("lesson", ["every-kind/a-number", "every-kind/gone", ""])
-def test_trace_cannot_be_resumed_if_its_lesson_changed(make_settings: MakeSettings, lesson: str) -> None:
-    async def story() -> None:
-        text = await trace_of_a_lesson(make_settings, lesson)
-        workers = Workers()
-        with pytest.raises(RequestError, match="The lesson has changed"):
-            await open_room(OpenRoomRequest(trace=text, resume=True), load(KINDS), make_settings(), Metrics(), workers)
-        workers.close()
-
-    asyncio.run(story())
+@story
+async def test_trace_cannot_be_resumed_if_its_lesson_changed(make_settings: MakeSettings, lesson: str) -> None:
+    text = await trace_of_a_lesson(make_settings, lesson)
+    workers = Workers()
+    with pytest.raises(RequestError, match="The lesson has changed"):
+        await open_room(OpenRoomRequest(trace=text, resume=True), load(KINDS), make_settings(), Metrics(), workers)
+    workers.close()
 
 
 def test_a_lesson_keeps_the_edition_that_released_autograders_accept(make_settings: MakeSettings) -> None:

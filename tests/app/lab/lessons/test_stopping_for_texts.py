@@ -8,6 +8,7 @@ import pytest
 from app.lab.live import playback_clock
 from app.lab.live.room import Room
 from tests.app.curious import Learner
+from tests.app.round_player import story
 from tests.app.watching import ask
 from tests.catalogue import built_in_lessons
 
@@ -99,37 +100,31 @@ async def before_the_restart(settings):
     return learner
 
 
-def test_the_rest_of_an_action_waits_if_its_gesture_has_decided_the_question(make_settings):
-    async def take():
-        learner = await before_the_restart(make_settings())
-        began = learner.room.branch.last_position
-        await learner.do("restart S2")
-        await learner.send("play until S2.commit > 0", began=began)
-        assert learner.room.branch.last_position == began + 1
-        await learner.play()
-        assert learner.room.branch.last_position > began + 1
-        assert learner.room.clock.moment is None
-
-    asyncio.run(take())
+@story
+async def test_the_rest_of_an_action_waits_if_its_gesture_has_decided_the_question(make_settings):
+    learner = await before_the_restart(make_settings())
+    began = learner.room.branch.last_position
+    await learner.do("restart S2")
+    await learner.send("play until S2.commit > 0", began=began)
+    assert learner.room.branch.last_position == began + 1
+    await learner.play()
+    assert learner.room.branch.last_position > began + 1
+    assert learner.room.clock.moment is None
 
 
-def test_play_without_an_action_stops_at_the_conclusion(make_settings):
-    async def take():
-        learner = await without_figures(make_settings(), "the-raft-algorithm", "only-your-own-term")
-        first, second = learner.guide.scenario.steps[0].acts
-        await learner.send(first.text)
-        await learner.send("; ".join((*second.lines, "play")))
-        assert learner.progress.began[1:] == [learner.room.branch.last_position]
-
-    asyncio.run(take())
+@story
+async def test_play_without_an_action_stops_at_the_conclusion(make_settings):
+    learner = await without_figures(make_settings(), "the-raft-algorithm", "only-your-own-term")
+    first, second = learner.guide.scenario.steps[0].acts
+    await learner.send(first.text)
+    await learner.send("; ".join((*second.lines, "play")))
+    assert learner.progress.began[1:] == [learner.room.branch.last_position]
 
 
-def test_an_action_plays_to_its_end_for_a_program_that_does_not_ask_for_pauses(make_settings):
-    async def take():
-        learner = await before_the_restart(make_settings())
-        began = learner.room.branch.last_position
-        await learner.send("restart S2; play until S2.commit > 0", pauses=False)
-        assert learner.room.branch.last_position > began + 1
-        assert learner.room.clock.moment is None
-
-    asyncio.run(take())
+@story
+async def test_an_action_plays_to_its_end_for_a_program_that_does_not_ask_for_pauses(make_settings):
+    learner = await before_the_restart(make_settings())
+    began = learner.room.branch.last_position
+    await learner.send("restart S2; play until S2.commit > 0", pauses=False)
+    assert learner.room.branch.last_position > began + 1
+    assert learner.room.clock.moment is None

@@ -1,6 +1,5 @@
 """A learner who makes stray moves around each planning step can still finish every core scenario."""
 
-import asyncio
 from contextlib import suppress
 from random import Random
 
@@ -8,6 +7,7 @@ import pytest
 
 from app.common.errors import RequestError
 from tests.app.curious import Learner
+from tests.app.round_player import story
 from tests.catalogue import built_in_lessons
 
 PLANNED = [
@@ -40,17 +40,15 @@ async def finish_step(learner, at):
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(2))
 @pytest.mark.parametrize(("lesson", "scenario"), PLANNED)
-def test_stray_moves_around_a_planning_step_do_not_block_the_scenario(make_settings, lesson, scenario, seed):
-    async def story():
-        dice = Random(f"{scenario} {seed}")  # noqa: S311
-        learner = await Learner.open(make_settings(max_rate=10_000), lesson, scenario)
-        for at, step in enumerate(learner.guide.scenario.steps):
-            if step.solution:
-                await make_stray_moves(learner, at, dice)
-            await finish_step(learner, at)
-            assert learner.progress.step > at, f"{step.id} cannot be finished"
-            if step.solution:
-                await make_stray_moves(learner, at, dice)
-        assert [answer.correct for answer in learner.progress.given] == [True] * len(learner.guide.scenario.questions)
-
-    asyncio.run(story())
+@story
+async def test_stray_moves_around_a_planning_step_do_not_block_the_scenario(make_settings, lesson, scenario, seed):
+    dice = Random(f"{scenario} {seed}")  # noqa: S311
+    learner = await Learner.open(make_settings(max_rate=10_000), lesson, scenario)
+    for at, step in enumerate(learner.guide.scenario.steps):
+        if step.solution:
+            await make_stray_moves(learner, at, dice)
+        await finish_step(learner, at)
+        assert learner.progress.step > at, f"{step.id} cannot be finished"
+        if step.solution:
+            await make_stray_moves(learner, at, dice)
+    assert [answer.correct for answer in learner.progress.given] == [True] * len(learner.guide.scenario.questions)

@@ -12,6 +12,7 @@ from raft_core.event import BecameLeader, CommitAdvanced, ElectionStarted, Messa
 from raft_core.messages import AppendEntries, RequestVote
 from raft_core.session import Session
 from raft_core.trace.digest import Digest
+from tests.app.round_player import story
 from tests.app.waiting import ManualClock
 from tests.app.watching import ask, do, news, room_of
 
@@ -84,58 +85,52 @@ def test_an_election_and_a_write_are_each_on_show_for_three_to_five_seconds(play
     assert 3 <= min(elections + writes) <= max(elections + writes) <= 6
 
 
-def test_votes_and_entries_take_over_a_second_and_heartbeats_do_not(player):
-    async def story():
-        run = player(3)
-        await run.play()
-        run.wait(25)
-        sent = {e.number: at for at, step in run.shown for e in step.events if isinstance(e, MessageSent)}
-        flights = [
-            (event.message, at - sent[event.number])
-            for at, step in run.shown
-            for event in step.events
-            if isinstance(event, MessageDelivered)
-        ]
-        assert min(took for message, took in flights if isinstance(message, RequestVote)) > 1
-        with_entries = [took for message, took in flights if isinstance(message, AppendEntries) and message.entries]
-        assert min(with_entries[:4]) > 1
-        assert max(took for _, took in flights[-16:]) < 0.55
-
-    asyncio.run(story())
+@story
+async def test_votes_and_entries_take_over_a_second_and_heartbeats_do_not(player):
+    run = player(3)
+    await run.play()
+    run.wait(25)
+    sent = {e.number: at for at, step in run.shown for e in step.events if isinstance(e, MessageSent)}
+    flights = [
+        (event.message, at - sent[event.number])
+        for at, step in run.shown
+        for event in step.events
+        if isinstance(event, MessageDelivered)
+    ]
+    assert min(took for message, took in flights if isinstance(message, RequestVote)) > 1
+    with_entries = [took for message, took in flights if isinstance(message, AppendEntries) and message.entries]
+    assert min(with_entries[:4]) > 1
+    assert max(took for _, took in flights[-16:]) < 0.55
 
 
-def test_twenty_quick_writes_are_committed_within_twenty_seconds(player):
-    async def story():
-        run = player(3)
-        await run.play()
-        run.wait(14)
-        began, waiting = run.clock.now_s, list(range(20))
-        while waiting:
-            clients = run.room.session.world(run.room.branch).clients
-            for name in ("c1", "c2", "c3"):
-                if waiting and (name not in clients or clients[name].pending is None):
-                    await do(run.room, run.viewer, f"client {name} put x {waiting.pop(0)}")
-                    break
-            run.wait(0.2)
-        run.wait(5)
-        assert run.times_of(CommitAdvanced, lambda event: event.new == 21)[0] - began < 20
-
-    asyncio.run(story())
+@story
+async def test_twenty_quick_writes_are_committed_within_twenty_seconds(player):
+    run = player(3)
+    await run.play()
+    run.wait(14)
+    began, waiting = run.clock.now_s, list(range(20))
+    while waiting:
+        clients = run.room.session.world(run.room.branch).clients
+        for name in ("c1", "c2", "c3"):
+            if waiting and (name not in clients or clients[name].pending is None):
+                await do(run.room, run.viewer, f"client {name} put x {waiting.pop(0)}")
+                break
+        run.wait(0.2)
+    run.wait(5)
+    assert run.times_of(CommitAdvanced, lambda event: event.new == 21)[0] - began < 20
 
 
-def test_elections_that_a_minority_repeats_pass_at_normal_speed(player):
-    async def story():
-        run = player(3)
-        for server in ("S1", "S2", "S3"):
-            await do(run.room, run.viewer, f"crash {server}")
-        await run.play()
-        run.wait(15)
-        from_us = run.room.branch.now_us
-        run.wait(10)
-        assert run.room.branch.now_us - from_us == pytest.approx(10_000_000, rel=0.01)
-        assert len(run.times_of(ElectionStarted)) >= 5
-
-    asyncio.run(story())
+@story
+async def test_elections_that_a_minority_repeats_pass_at_normal_speed(player):
+    run = player(3)
+    for server in ("S1", "S2", "S3"):
+        await do(run.room, run.viewer, f"crash {server}")
+    await run.play()
+    run.wait(15)
+    from_us = run.room.branch.now_us
+    run.wait(10)
+    assert run.room.branch.now_us - from_us == pytest.approx(10_000_000, rel=0.01)
+    assert len(run.times_of(ElectionStarted)) >= 5
 
 
 def test_a_run_has_the_same_digest_at_every_pace(player):
@@ -154,22 +149,20 @@ def test_a_run_has_the_same_digest_at_every_pace(player):
     assert len({asyncio.run(digest_at(*pace)) for pace in paces}) == 1
 
 
-def test_steps_carry_the_pace_that_the_clock_follows(player):
-    async def story():
-        run = player(3)
-        began = run.clock.now_s
-        await run.play()
-        run.wait(14)
-        frames = news(run.viewer.cursor)
-        assert [frame["auto"] for frame in frames if frame["type"] == "pace"] == [True]
-        steps = [step for frame in frames if frame["type"] == "steps" for step in frame["steps"]]
-        replayed_s = steps[0]["time_us"] / 1e6
-        for step, following in pairwise(steps):
-            replayed_s += (following["time_us"] - step["time_us"]) / 1e6 / step.get("max_speed", 1)
-            replayed_s += step.get("rest", {"real_us": 0})["real_us"] / 1e6
-        assert replayed_s == pytest.approx(run.shown[len(steps) - 1][0] - began, abs=0.05)
-
-    asyncio.run(story())
+@story
+async def test_steps_carry_the_pace_that_the_clock_follows(player):
+    run = player(3)
+    began = run.clock.now_s
+    await run.play()
+    run.wait(14)
+    frames = news(run.viewer.cursor)
+    assert [frame["auto"] for frame in frames if frame["type"] == "pace"] == [True]
+    steps = [step for frame in frames if frame["type"] == "steps" for step in frame["steps"]]
+    replayed_s = steps[0]["time_us"] / 1e6
+    for step, following in pairwise(steps):
+        replayed_s += (following["time_us"] - step["time_us"]) / 1e6 / step.get("max_speed", 1)
+        replayed_s += step.get("rest", {"real_us": 0})["real_us"] / 1e6
+    assert replayed_s == pytest.approx(run.shown[len(steps) - 1][0] - began, abs=0.05)
 
 
 def test_first_election_of_a_sandbox_has_one_candidate():

@@ -12,6 +12,7 @@ from app.learning.explain.rulebook import generic_question, rulebook
 from app.learning.explain.sheet import sheet_document
 from raft_core.rules import RAFT
 from raft_core.variant import VARIANTS
+from tests.app.round_player import story
 from tests.app.watching import ask, room_of
 
 if TYPE_CHECKING:
@@ -97,20 +98,18 @@ def test_hopeless_search_is_rejected_immediately(serve: Serve, variant: str, cod
     assert line.until("error", lambda frame: frame["request"] == 1)["code"] == code
 
 
-def test_closing_a_room_cancels_its_search(make_settings: MakeSettings) -> None:
-    async def end_while_it_searches() -> None:
-        room = room_of(make_settings(), CLASSROOM)
-        try:
-            viewer = room.enter("control")
-            await ask(room, viewer, type="find_break", request=1, variant="refuses_repeated_request")
-            room.close(Error(code="idle", says="Nobody watches."))
-            await asyncio.sleep(0)
-            assert room.search is not None
-            assert not room.search.runs
-        finally:
-            room.workers.close()
-
-    asyncio.run(end_while_it_searches())
+@story
+async def test_closing_a_room_cancels_its_search(make_settings: MakeSettings) -> None:
+    room = room_of(make_settings(), CLASSROOM)
+    try:
+        viewer = room.enter("control")
+        await ask(room, viewer, type="find_break", request=1, variant="refuses_repeated_request")
+        room.close(Error(code="idle", says="Nobody watches."))
+        await asyncio.sleep(0)
+        assert room.search is not None
+        assert not room.search.runs
+    finally:
+        room.workers.close()
 
 
 @pytest.mark.slow

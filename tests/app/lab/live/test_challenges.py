@@ -17,6 +17,7 @@ from raft_core.explore.challenge import derive_challenge
 from raft_core.explore.client_harm import HARMS
 from raft_core.explore.demonstration import list_scripts
 from raft_core.script import parse
+from tests.app.round_player import story
 from tests.app.telling import PROGRAM, broadcast_of, told
 from tests.app.watching import ask, news, room_of
 
@@ -87,14 +88,12 @@ def check_words(challenges):
         ("commits_alone", STALE_LOCAL_READ, None),
     ],
 )
-def test_any_moves_count_unless_raft_would_have_suffered_too(make_settings, variant, moves, harm):
-    async def story():
-        room, viewer = await play(make_settings(), f"{SANDBOX} variant={variant}\n{moves}")
-        assert (await judge(room, viewer, variant))["harm"] == harm
-        with pytest.raises(RequestError, match="wombat"):
-            await judge(room, viewer, "wombat")
-
-    asyncio.run(story())
+@story
+async def test_any_moves_count_unless_raft_would_have_suffered_too(make_settings, variant, moves, harm):
+    room, viewer = await play(make_settings(), f"{SANDBOX} variant={variant}\n{moves}")
+    assert (await judge(room, viewer, variant))["harm"] == harm
+    with pytest.raises(RequestError, match="wombat"):
+        await judge(room, viewer, "wombat")
 
 
 def has_suffered(world):
@@ -131,11 +130,9 @@ def test_a_run_without_faults_is_red_only_if_something_has_suffered():
         (f"{SANDBOX} variant=votes_twice\ntimeout S1; timeout S3; run 2s", True),
     ],
 )
-def test_only_harm_stops_the_run(make_settings, script, stops):
-    async def story():
-        room, viewer = await play(make_settings(), script, is_whole=False)
-        assert room.session.checks(room.branch).findings
-        assert any(frame.get("because") == "violation" for frame in news(viewer.cursor)) == stops
-        assert (room.branch.now_us % 1_000_000 != 0) == stops
-
-    asyncio.run(story())
+@story
+async def test_only_harm_stops_the_run(make_settings, script, stops):
+    room, viewer = await play(make_settings(), script, is_whole=False)
+    assert room.session.checks(room.branch).findings
+    assert any(frame.get("because") == "violation" for frame in news(viewer.cursor)) == stops
+    assert (room.branch.now_us % 1_000_000 != 0) == stops

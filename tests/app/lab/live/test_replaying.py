@@ -17,6 +17,7 @@ from raft_core.trace.record import Header, write_trace
 from tests.app.lesson_rooms import LESSON, lesson_room, opened, take_lesson
 from tests.app.line import NO_CERTIFICATES
 from tests.app.persistence import SCRIPT
+from tests.app.round_player import story
 from tests.app.watching import encoded, news
 from tests.catalogue import built_in_lessons
 
@@ -35,55 +36,49 @@ async def trace_of_a_script(settings: Settings, script: str = SCRIPT) -> tuple[R
 
 
 @pytest.mark.slow
-def test_opened_trace_reproduces_the_original_room(make_settings: MakeSettings) -> None:
-    async def story() -> None:
-        settings = make_settings()
-        before, text = await trace_of_a_script(settings)
-        room = await opened(settings, text)
-        assert write_trace(room.session, room.branch, HEADER) == text
-        told = encoded(room.welcome("control"))["replay"]
-        assert (told["verified"], told["position"], told["participant"]) == (True, None, "Ada")
-        assert told["steps"] == before.branch.last_position
-        assert told["interventions"] == 4
-
-    asyncio.run(story())
+@story
+async def test_opened_trace_reproduces_the_original_room(make_settings: MakeSettings) -> None:
+    settings = make_settings()
+    before, text = await trace_of_a_script(settings)
+    room = await opened(settings, text)
+    assert write_trace(room.session, room.branch, HEADER) == text
+    told = encoded(room.welcome("control"))["replay"]
+    assert (told["verified"], told["position"], told["participant"]) == (True, None, "Ada")
+    assert told["steps"] == before.branch.last_position
+    assert told["interventions"] == 4
 
 
 @pytest.mark.slow
-def test_lesson_goals_and_answers_are_replayed(make_settings: MakeSettings) -> None:
-    async def story() -> None:
-        settings = make_settings(max_rate=10_000)
-        before = await lesson_room(settings)
-        asked = await take_lesson(before, before.enter("control"))
-        assert before.guide is not None
-        header, extras = header_of(before.id, before.guide.id, "Ada"), before.guide.extras(before.branch)
-        room = await opened(settings, write_trace(before.session, before.branch, header, extras))
-        assert room.guide is not None
-        assert room.guide.extras(room.branch) == extras
-        frames = news(room.enter("watch").cursor)
-        goals = [frame for frame in frames if frame["type"] == "goals"][-1]["goals"]
-        assert all(goal["met"] for goal in goals)
-        states = {frame["id"]: frame["state"] for frame in frames if frame["type"] == "question"}
-        assert states == dict.fromkeys(asked, "right")
+@story
+async def test_lesson_goals_and_answers_are_replayed(make_settings: MakeSettings) -> None:
+    settings = make_settings(max_rate=10_000)
+    before = await lesson_room(settings)
+    asked = await take_lesson(before, before.enter("control"))
+    assert before.guide is not None
+    header, extras = header_of(before.id, before.guide.id, "Ada"), before.guide.extras(before.branch)
+    room = await opened(settings, write_trace(before.session, before.branch, header, extras))
+    assert room.guide is not None
+    assert room.guide.extras(room.branch) == extras
+    frames = news(room.enter("watch").cursor)
+    goals = [frame for frame in frames if frame["type"] == "goals"][-1]["goals"]
+    assert all(goal["met"] for goal in goals)
+    states = {frame["id"]: frame["state"] for frame in frames if frame["type"] == "question"}
+    assert states == dict.fromkeys(asked, "right")
+    assert room.replay is not None
+    assert (room.title, room.replay.answers) == ("Leader election", len(asked))
+
+
+@pytest.mark.slow
+@story
+async def test_trace_opens_without_a_missing_or_mismatched_lesson(make_settings: MakeSettings) -> None:
+    settings = make_settings()
+    before, _ = await trace_of_a_script(settings)
+    for lesson in ("no-such-lesson/at-all", f"{LESSON}/an-election"):
+        header = header_of(before.id, lesson, "Ada")
+        room = await opened(settings, write_trace(before.session, before.branch, header))
+        assert room.guide is None
         assert room.replay is not None
-        assert (room.title, room.replay.answers) == ("Leader election", len(asked))
-
-    asyncio.run(story())
-
-
-@pytest.mark.slow
-def test_trace_opens_without_a_missing_or_mismatched_lesson(make_settings: MakeSettings) -> None:
-    async def story() -> None:
-        settings = make_settings()
-        before, _ = await trace_of_a_script(settings)
-        for lesson in ("no-such-lesson/at-all", f"{LESSON}/an-election"):
-            header = header_of(before.id, lesson, "Ada")
-            room = await opened(settings, write_trace(before.session, before.branch, header))
-            assert room.guide is None
-            assert room.replay is not None
-            assert room.replay.verified
-
-    asyncio.run(story())
+        assert room.replay.verified
 
 
 def changed(text: str, kind: str, **fields: Any) -> str:
@@ -98,22 +93,20 @@ def changed(text: str, kind: str, **fields: Any) -> str:
     ("kind", "fields"),
     [("intervention", {"directive": "client c1 put x 2"}), ("end", {"digest": "0" * 64}), ("end", {"findings": [{}]})],
 )
-def test_diverging_trace_is_shown_up_to_the_difference(
+@story
+async def test_diverging_trace_is_shown_up_to_the_difference(
     make_settings: MakeSettings, kind: str, fields: dict[str, Any]
 ) -> None:
-    async def story() -> None:
-        settings = make_settings()
-        before, text = await trace_of_a_script(settings)
-        room = await opened(settings, changed(text, kind, **fields))
-        assert room.replay is not None
-        assert not room.replay.verified
-        assert room.replay.position is not None
-        assert room.branch.last_position == room.replay.position - 1
-        assert room.branch.last_position <= before.branch.last_position
-        # The clock stops where the replay did, not at the end time that the trace claims.
-        assert room.branch.now_us == room.session.world(room.branch).time_us
-
-    asyncio.run(story())
+    settings = make_settings()
+    before, text = await trace_of_a_script(settings)
+    room = await opened(settings, changed(text, kind, **fields))
+    assert room.replay is not None
+    assert not room.replay.verified
+    assert room.replay.position is not None
+    assert room.branch.last_position == room.replay.position - 1
+    assert room.branch.last_position <= before.branch.last_position
+    # The clock stops where the replay did, not at the end time that the trace claims.
+    assert room.branch.now_us == room.session.world(room.branch).time_us
 
 
 @pytest.mark.parametrize(

@@ -21,6 +21,7 @@ from app.teaching.lectures import actions
 from tests.app.class_server import ClassServer
 from tests.app.classmates import LESSON, presenter, receive_part, row_of, student
 from tests.app.persistence import opened, rooms_of, store_of
+from tests.app.round_player import story
 from tests.app.watching import ask
 
 if TYPE_CHECKING:
@@ -46,25 +47,23 @@ def lecture_server(settings):
 
 
 @pytest.mark.slow
-def test_250_students_explore_three_times_with_default_settings(make_settings: MakeSettings) -> None:
-    async def lecture() -> None:
-        server = lecture_server(make_settings())
-        session = await server.open()
-        students = [(await server.lectures.join(session, f"Student {n}", "learner", None)).member for n in range(250)]
-        for _ in range(3):
-            source = await session.room()
-            rooms = await asyncio.gather(*(explore(session, member) for member in students))
-            viewers = [room.enter("control", member=member.id) for room, member in zip(rooms, students, strict=True)]
-            head = actions.head_of(session)
-            assert (head.exploring, head.refused, head.low_limits) == (250, 0, {})
-            following = Room(source.session.timeline.scenario, server.settings, server.metrics)
-            await actions.move(session, following)
-            assert len(server.rooms) <= server.settings.max_rooms
-            for room, viewer in zip(rooms, viewers, strict=True):
-                room.leave(viewer)
-        assert all(server.rooms.has(private.room) for member in students for private in member.rooms)
-
-    asyncio.run(lecture())
+@story
+async def test_250_students_explore_three_times_with_default_settings(make_settings: MakeSettings) -> None:
+    server = lecture_server(make_settings())
+    session = await server.open()
+    students = [(await server.lectures.join(session, f"Student {n}", "learner", None)).member for n in range(250)]
+    for _ in range(3):
+        source = await session.room()
+        rooms = await asyncio.gather(*(explore(session, member) for member in students))
+        viewers = [room.enter("control", member=member.id) for room, member in zip(rooms, students, strict=True)]
+        head = actions.head_of(session)
+        assert (head.exploring, head.refused, head.low_limits) == (250, 0, {})
+        following = Room(source.session.timeline.scenario, server.settings, server.metrics)
+        await actions.move(session, following)
+        assert len(server.rooms) <= server.settings.max_rooms
+        for room, viewer in zip(rooms, viewers, strict=True):
+            room.leave(viewer)
+    assert all(server.rooms.has(private.room) for member in students for private in member.rooms)
 
 
 @pytest.mark.parametrize("values", [{}, tomllib.loads(COURSE_SETTINGS.read_text())], ids=["default", "course"])
@@ -146,34 +145,30 @@ def test_class_export_and_deletion_reach_unloaded_rooms_on_a_full_server(serve: 
     assert not rooms.has(unloaded)
 
 
-def test_progress_is_recorded_before_a_room_can_be_unloaded(make_settings: MakeSettings) -> None:
-    async def check() -> None:
-        server = lecture_server(make_settings(max_rooms=2))
-        session = await server.open()
-        ben = (await server.lectures.join(session, "Ben", "learner", None)).member
-        room = await explore(session, ben)
-        viewer = room.enter("control", member=ben.id)
-        await room.run(60_000_000, lambda _: False)
-        await ask(room, viewer, type="intervene", request=1, directive="crash S1", branch="main", position=1)
-        room.leave(viewer)
-        server.rooms.check_space()
-        assert not server.rooms.is_awake(room.id)
-        assert ben.standing.forks == 1
-
-    asyncio.run(check())
+@story
+async def test_progress_is_recorded_before_a_room_can_be_unloaded(make_settings: MakeSettings) -> None:
+    server = lecture_server(make_settings(max_rooms=2))
+    session = await server.open()
+    ben = (await server.lectures.join(session, "Ben", "learner", None)).member
+    room = await explore(session, ben)
+    viewer = room.enter("control", member=ben.id)
+    await room.run(60_000_000, lambda _: False)
+    await ask(room, viewer, type="intervene", request=1, directive="crash S1", branch="main", position=1)
+    room.leave(viewer)
+    server.rooms.check_space()
+    assert not server.rooms.is_awake(room.id)
+    assert ben.standing.forks == 1
 
 
-def test_room_that_expects_its_first_viewer_is_unloaded_last(make_settings: MakeSettings) -> None:
-    async def check() -> None:
-        server = lecture_server(make_settings(max_rooms=3))
-        session = await server.open()
-        ben = (await server.lectures.join(session, "Ben", "learner", None)).member
-        new = await explore(session, ben)
-        left = await unwatched(server.rooms, server.settings)
-        server.rooms.check_space()
-        assert (server.rooms.is_awake(new.id), server.rooms.is_awake(left.id)) == (True, False)
-
-    asyncio.run(check())
+@story
+async def test_room_that_expects_its_first_viewer_is_unloaded_last(make_settings: MakeSettings) -> None:
+    server = lecture_server(make_settings(max_rooms=3))
+    session = await server.open()
+    ben = (await server.lectures.join(session, "Ben", "learner", None)).member
+    new = await explore(session, ben)
+    left = await unwatched(server.rooms, server.settings)
+    server.rooms.check_space()
+    assert (server.rooms.is_awake(new.id), server.rooms.is_awake(left.id)) == (True, False)
 
 
 def test_room_reloaded_at_once_keeps_all_its_steps(make_settings: MakeSettings) -> None:
@@ -197,30 +192,26 @@ def test_room_reloaded_at_once_keeps_all_its_steps(make_settings: MakeSettings) 
         journal.close()
 
 
-def test_room_stays_loaded_while_it_is_written_or_cannot_be_saved(make_settings: MakeSettings) -> None:
-    async def check() -> None:
-        settings, journal = make_settings(max_rooms=1), MemoryJournal()
-        rooms = rooms_of(store_of(settings, journal))
-        room = await unwatched(rooms, settings)
-        async with room.writing():
-            with pytest.raises(RequestError, match="room limit"):
-                rooms.check_space()
-        journal.trouble = JournalFull("The disk is full.")
+@story
+async def test_room_stays_loaded_while_it_is_written_or_cannot_be_saved(make_settings: MakeSettings) -> None:
+    settings, journal = make_settings(max_rooms=1), MemoryJournal()
+    rooms = rooms_of(store_of(settings, journal))
+    room = await unwatched(rooms, settings)
+    async with room.writing():
         with pytest.raises(RequestError, match="room limit"):
             rooms.check_space()
-
-    asyncio.run(check())
-
-
-def test_unsaved_room_is_closed_only_after_a_long_idle_time(make_settings: MakeSettings) -> None:
-    async def check() -> None:
-        settings = make_settings(max_rooms=1)
-        rooms = Rooms(settings, Metrics())
-        room = await unwatched(rooms, settings)
-        with pytest.raises(RequestError, match="room limit"):
-            rooms.check_space()
-        room.seen_at -= UNSAVED_IDLE_S + 1
+    journal.trouble = JournalFull("The disk is full.")
+    with pytest.raises(RequestError, match="room limit"):
         rooms.check_space()
-        assert room.is_over
 
-    asyncio.run(check())
+
+@story
+async def test_unsaved_room_is_closed_only_after_a_long_idle_time(make_settings: MakeSettings) -> None:
+    settings = make_settings(max_rooms=1)
+    rooms = Rooms(settings, Metrics())
+    room = await unwatched(rooms, settings)
+    with pytest.raises(RequestError, match="room limit"):
+        rooms.check_space()
+    room.seen_at -= UNSAVED_IDLE_S + 1
+    rooms.check_space()
+    assert room.is_over

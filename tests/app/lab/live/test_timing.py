@@ -10,6 +10,7 @@ from app.common.errors import RequestError
 from app.lab.live import shared_work, timing
 from raft_core.script import parse
 from tests.app.lab.live.test_challenges import play
+from tests.app.round_player import story
 from tests.app.watching import ask
 
 pytestmark = pytest.mark.slow
@@ -44,30 +45,28 @@ async def repeat(room, viewer, **frame):
     ],
     ids=["write", "settle", "joint change", "election"],
 )
-def test_each_band_is_true_of_its_preview_and_of_the_branch_that_it_becomes(make_settings, script, directive):
-    async def story():
-        room, viewer = await play(make_settings(max_rate=1000), script)
-        watcher, asked = room.enter("watch"), {"action": find_action(room, directive)}
-        sweep = (await repeat(room, watcher, type="sweep", **asked))[-1]
-        assert list(room.session.timeline.branches) == ["main"]
-        assert len(sweep["rows"][0]["bands"]) > 1
-        cases = [(row["with_raft"], band["middle_us"], band["says"]) for row in sweep["rows"] for band in row["bands"]]
-        for with_raft, time_us, says in [*cases, (False, None, None)]:
-            move = {"request": 2, "branch": "main", "time_us": time_us, "with_raft": with_raft, **asked}
-            preview = await ask(room, watcher, type="preview_move", **move)
-            kept = await ask(room, viewer, type="move_action", **move)
-            assert kept["says"] == preview["says"] == (says or kept["says"])
-            if room.branch.id != "main":
-                end = await ask(
-                    room, viewer, type="seek", request=3, branch=kept["branch"], position=room.branch.last_position
-                )
-                assert (end["state"], room.branch.now_us) == (preview["end"]["state"], preview["end"]["time_us"])
-                assert (await ask(room, viewer, type="move_action", **move))["branch"] == kept["branch"]
-        assert directive not in [each.directive for each in room.session.timeline.recorded(room.branch)]
-        await ask(room, viewer, type="move_action", request=4, branch="main", time_us=sweep["time_us"], **asked)
-        assert room.branch.id == "main"
-
-    asyncio.run(story())
+@story
+async def test_each_band_is_true_of_its_preview_and_of_the_branch_that_it_becomes(make_settings, script, directive):
+    room, viewer = await play(make_settings(max_rate=1000), script)
+    watcher, asked = room.enter("watch"), {"action": find_action(room, directive)}
+    sweep = (await repeat(room, watcher, type="sweep", **asked))[-1]
+    assert list(room.session.timeline.branches) == ["main"]
+    assert len(sweep["rows"][0]["bands"]) > 1
+    cases = [(row["with_raft"], band["middle_us"], band["says"]) for row in sweep["rows"] for band in row["bands"]]
+    for with_raft, time_us, says in [*cases, (False, None, None)]:
+        move = {"request": 2, "branch": "main", "time_us": time_us, "with_raft": with_raft, **asked}
+        preview = await ask(room, watcher, type="preview_move", **move)
+        kept = await ask(room, viewer, type="move_action", **move)
+        assert kept["says"] == preview["says"] == (says or kept["says"])
+        if room.branch.id != "main":
+            end = await ask(
+                room, viewer, type="seek", request=3, branch=kept["branch"], position=room.branch.last_position
+            )
+            assert (end["state"], room.branch.now_us) == (preview["end"]["state"], preview["end"]["time_us"])
+            assert (await ask(room, viewer, type="move_action", **move))["branch"] == kept["branch"]
+    assert directive not in [each.directive for each in room.session.timeline.recorded(room.branch)]
+    await ask(room, viewer, type="move_action", request=4, branch="main", time_us=sweep["time_us"], **asked)
+    assert room.branch.id == "main"
 
 
 def test_a_sweep_advances_only_while_it_is_asked_for(make_settings, monkeypatch):
@@ -132,10 +131,8 @@ def test_a_near_miss_names_a_moment_that_reaches_the_goal(make_settings, script,
     asyncio.run(story())
 
 
-def test_an_attempt_is_not_judged_before_the_learner_has_seen_its_result(make_settings):
-    async def story():
-        room, viewer = await play(make_settings(), CUT.replace("run 8s", "run 1s"))
-        (reply,) = await repeat(room, viewer, type="find_near_miss", variant="commits_alone")
-        assert (reply["is_over"], reply["action"]) == (False, None)
-
-    asyncio.run(story())
+@story
+async def test_an_attempt_is_not_judged_before_the_learner_has_seen_its_result(make_settings):
+    room, viewer = await play(make_settings(), CUT.replace("run 8s", "run 1s"))
+    (reply,) = await repeat(room, viewer, type="find_near_miss", variant="commits_alone")
+    assert (reply["is_over"], reply["action"]) == (False, None)

@@ -20,6 +20,7 @@ from raft_core.script import RunFor, RunUntil, Show, View, parse
 from tests.app.classmates import act, ask_class, end_of, presenter, set_weights, student, vote
 from tests.app.curious import Learner
 from tests.app.graded import parts_of, right, spy_on_keys, wrong
+from tests.app.round_player import story
 from tests.app.watching import ask
 from tests.courses.term import move
 
@@ -268,25 +269,23 @@ def test_goal_that_a_student_meets_by_a_refusal_where_they_left_the_class_is_the
     assert totals(move(owner, serve()), points=goals_only) == before
 
 
-def test_refusal_that_only_decides_a_question_is_recorded_again_after_a_rewind(make_settings):
-    async def story():
-        opened = (await Learner.open(make_settings(), *MEMBERSHIP)).room
-        first = opened.guide.scenario.steps[0]
-        # The step stays open, but no goal needs the refusal.
-        later = [replace(goal, step=0) for goal in opened.guide.scenario.goals if goal.id == "caught-up"]
-        goals = (*(goal for goal in first.goals if goal.id != "refused-early"), *later)
-        lesson = opened.guide.lesson, replace(opened.guide.scenario, steps=(replace(first, goals=goals),))
-        room = Room(opened.session.timeline.scenario, opened.settings, opened.metrics, lesson=lesson)
-        learner = Learner(room)
-        for button in first.acts[:3]:
-            await learner.press(button, 0)
-        await learner.restart(0)
-        for button in (*first.acts[:3], first.acts[2]):
-            await learner.press(button, 0)
-        assert room.branch.parent is not None
-        assert [each.directive for each in room.guide.extras(room.branch).declined] == ["promote S4"]
-
-    asyncio.run(story())
+@story
+async def test_refusal_that_only_decides_a_question_is_recorded_again_after_a_rewind(make_settings):
+    opened = (await Learner.open(make_settings(), *MEMBERSHIP)).room
+    first = opened.guide.scenario.steps[0]
+    # The step stays open, but no goal needs the refusal.
+    later = [replace(goal, step=0) for goal in opened.guide.scenario.goals if goal.id == "caught-up"]
+    goals = (*(goal for goal in first.goals if goal.id != "refused-early"), *later)
+    lesson = opened.guide.lesson, replace(opened.guide.scenario, steps=(replace(first, goals=goals),))
+    room = Room(opened.session.timeline.scenario, opened.settings, opened.metrics, lesson=lesson)
+    learner = Learner(room)
+    for button in first.acts[:3]:
+        await learner.press(button, 0)
+    await learner.restart(0)
+    for button in (*first.acts[:3], first.acts[2]):
+        await learner.press(button, 0)
+    assert room.branch.parent is not None
+    assert [each.directive for each in room.guide.extras(room.branch).declined] == ["promote S4"]
 
 
 def grade_export(capsys, *arguments):

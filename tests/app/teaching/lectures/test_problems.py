@@ -22,6 +22,7 @@ from app.teaching.lectures.snapshot import snapshot_of
 from raft_core.practice import TYPES, ProblemKey, pose
 from tests.app.class_server import ClassServer
 from tests.app.classmates import ask_class, presenter, receive_part, row_of, student, vote
+from tests.app.round_player import story
 
 
 class InlinePractice(Practice):
@@ -106,26 +107,24 @@ def test_full_class_is_judged_once_for_each_distinct_response(make_settings, kno
     asyncio.run(scenario())
 
 
-def test_nothing_tells_a_student_the_answer_before_the_reveal(make_settings):
-    async def scenario():
-        lecture = await Lecture().begin(make_settings(), 2)
-        session, (ada, silent) = lecture.session, lecture.students
-        key = session.state.round.shown_problem.problem.key
-        solution = pose(key).solution
-        await lecture.answer(ada, solution)
-        await voting.close_vote(session, lecture.question)
-        document, whole = await lecture.document(ada), lecture_document(snapshot_of(session), ada)
-        assert (document["response"], document["verdict"], document["groups"]) == (solution, None, None)
-        assert document["part"].keys() == {"type", "level", "title", "question", "picture", "fields", "digest"}
-        assert (whole.splits, whole.me.ballots[0].right) == ([], None)
-        assert str(key.seed) not in json.dumps([document, await lecture.document(), whole.model_dump()])
-        with pytest.raises(RequestError, match="Reveal the answer first"):
-            await problems.find_demonstration(session, lecture.practice, lecture.question, "correct", 0)
-        await actions.reveal(session, lecture.question, True)
-        document = await lecture.document(silent)
-        assert (document["response"], document["verdict"]["solution"]) == (None, solution)
-
-    asyncio.run(scenario())
+@story
+async def test_nothing_tells_a_student_the_answer_before_the_reveal(make_settings):
+    lecture = await Lecture().begin(make_settings(), 2)
+    session, (ada, silent) = lecture.session, lecture.students
+    key = session.state.round.shown_problem.problem.key
+    solution = pose(key).solution
+    await lecture.answer(ada, solution)
+    await voting.close_vote(session, lecture.question)
+    document, whole = await lecture.document(ada), lecture_document(snapshot_of(session), ada)
+    assert (document["response"], document["verdict"], document["groups"]) == (solution, None, None)
+    assert document["part"].keys() == {"type", "level", "title", "question", "picture", "fields", "digest"}
+    assert (whole.splits, whole.me.ballots[0].right) == ([], None)
+    assert str(key.seed) not in json.dumps([document, await lecture.document(), whole.model_dump()])
+    with pytest.raises(RequestError, match="Reveal the answer first"):
+        await problems.find_demonstration(session, lecture.practice, lecture.question, "correct", 0)
+    await actions.reveal(session, lecture.question, True)
+    document = await lecture.document(silent)
+    assert (document["response"], document["verdict"]["solution"]) == (None, solution)
 
 
 def test_only_the_first_valid_answer_that_arrives_in_time_counts(make_settings, known_problem):

@@ -21,7 +21,7 @@ def write_revision(lesson: Lesson, folder: Path) -> Path:
     path = folder / f"{lesson.id}.{lesson.revision.id}{SUFFIX}"
     others = [read_packaged(other)["revision"] for other in sorted(folder.glob(f"{lesson.id}.*{SUFFIX}"))]
     stored = read_packaged(path) if path.exists() else {"earlier": others, "editions": []}
-    document = revision_document(replace(lesson, revision=Revision(lesson.revision.id, stored["editions"])))
+    document = revision_document(replace(lesson, revision=Revision(lesson.revision.id, tuple(stored["editions"]))))
     document |= {"earlier": stored["earlier"], "has_last_texts": True}
     path.write_bytes(gzip.compress(json.dumps(document, indent=1, ensure_ascii=False).encode(), mtime=0))
     return path

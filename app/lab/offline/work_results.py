@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Final
 
 from app.common.wire.saved_work import CountedAnswer, MissedGoal, ProblemCredit, QuestionState, SavedScenario
-from app.learning.judging.assignment import GradedLesson
+from app.learning.judging.assignment import GradedLesson, setup_of
 from app.learning.judging.combine import combine
 from app.learning.judging.lesson_replay import TooLongError
 from app.learning.judging.matching import best_replay, possible_versions
@@ -60,6 +60,7 @@ def replay_trace(assignment: GradedLesson, index: int, trace: Trace) -> JudgedRu
         goals=goals_of(assignment, version, replay, header.given_until),
         answers=answers_of(assignment, version, replay, header),
         fingerprint=version.fingerprint,
+        edition=setup_of(version.setup).edition,
     )
     return JudgedRun(index, version, result, replay.progress.step)
 

@@ -54,13 +54,7 @@ def combine(scenario: Scenario, results: Sequence[Result], rubric: Rubric) -> Co
 
     If none is verified, return the one that would have scored highest, with zero points.
     """
-    found = [
-        result
-        for result in results
-        if result.scenario == scenario.id
-        and result.status != "not_graded"
-        and result.fingerprint in ("", scenario.fingerprint)
-    ]
+    found = _traces_of(scenario, results)
     if not found:
         return None
 
@@ -89,6 +83,26 @@ def combine(scenario: Scenario, results: Sequence[Result], rubric: Rubric) -> Co
         sources |= {id(each.trace) for each in goals if each.item.met}
     used = tuple(trace for trace in traces if trace is main or id(trace) in sources)
     return Combined(result, main, used, sum(each.points for each in counted))
+
+
+def _traces_of(scenario: Scenario, results: Sequence[Result]) -> list[Result]:
+    """Return the traces of one version of a scenario.
+
+    A scenario that has moved to another edition of the rules is still the same task if its goals and questions have
+    the same IDs and points. So work on it from before and after an upgrade adds up.
+    """
+    found = [each for each in results if each.scenario == scenario.id and each.status != "not_graded"]
+    own = next((each for each in found if each.fingerprint and each.fingerprint == scenario.fingerprint), None)
+    return [
+        each
+        for each in found
+        if each.fingerprint in ("", scenario.fingerprint)
+        or (own is not None and each.edition != own.edition and _points_by_id(each) == _points_by_id(own))
+    ]
+
+
+def _points_by_id(trace: Result) -> tuple[dict[str, float], dict[str, float]]:
+    return {each.id: each.worth for each in trace.goals}, {each.id: each.worth for each in trace.answers}
 
 
 def _kept(trace: Result, rubric: Rubric) -> float:

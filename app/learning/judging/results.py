@@ -135,7 +135,8 @@ class Result:
 
     `claims` lists the claims that the replay does not confirm. `acts` counts the participant's own interventions, and
     `timed_acts` the manually timed ones. `revision` and `fingerprint` identify the lesson and scenario used for
-    grading. An unverified trace keeps its goals and answers for display, but scores zero.
+    grading, and `edition` is that scenario's. An unverified trace keeps its goals and answers for display, but scores
+    zero.
     """
 
     file: str
@@ -164,6 +165,7 @@ class Result:
     timed_acts: int = 0
     revision: str = ""
     fingerprint: str = ""
+    edition: int = 0
     file_digest: str = ""
 
     @property

@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from hashlib import sha256
 from typing import Final
 
-from app.learning.judging.assignment import GradedLesson
+from app.learning.judging.assignment import GradedLesson, setup_of
 from app.learning.judging.lesson_replay import TooLongError
 from app.learning.judging.matching import best_replay, possible_versions
 from app.learning.judging.results import ClusterAction, Result, Signature, Status
@@ -128,6 +128,7 @@ class Grader:
             timed_acts=replay.timed_acts.count,
             revision=revision,
             fingerprint=scenario.fingerprint,
+            edition=setup_of(scenario.setup).edition,
         )
         return result if self.defers_signatures else apply_signature(result, assignment.rubric.unsigned)
 

@@ -28,7 +28,7 @@ def text_encoding(name: str) -> str:
     try:
         "a".encode(name or "utf-8")
     except LookupError:
-        raise argparse.ArgumentTypeError(f"{name!r} is no encoding; examples are cp1252, cp850 and gbk") from None
+        raise argparse.ArgumentTypeError(f"{name!r} isn't an encoding; examples are cp1252, cp850 and gbk") from None
     return name
 
 
@@ -53,8 +53,9 @@ def table_in(path: Path, encoding: str = "") -> str:
     try:
         table, notes = read_with_notes(content, encoding)
     except UnknownEncodingError as error:
-        options = "; ".join(f"{name} ({names})" for name, names in error.readings.items())
-        raise FileError(f"{path}: {error}, or name the right spelling with --encoding: {options}") from None
+        cause = f"the file is neither UTF-8 nor {encoding}; save it as CSV UTF-8" if encoding else error
+        options = "".join(f"\n  {name}: {names}" for name, names in error.readings.items())
+        raise FileError(f"{path}: {cause}, or name the right spelling with --encoding:{options}") from None
     except TableFileError as error:
         raise FileError(f"{path}: {error}") from None
     if table.sheet:

@@ -144,12 +144,14 @@ def test_a_roster_that_is_not_unicode_needs_its_encoding(tmp_path: Path, capsys:
     roster.write_bytes("participant;name\nAda;Зоя\n".encode("cp1251"))
     command = ["grade", str(trace), "--roster", str(roster), "--names", "--unsigned", "100"]
     assert main(command) == 2
-    assert re.search(r"isn't UTF-8.* --encoding: .*cp1251 \(Зоя\)", capsys.readouterr().err)
+    assert re.search(r"(?s)isn't UTF-8.* --encoding:.*\n  cp1251: Зоя\n", capsys.readouterr().err)
+    assert main([*command, "--encoding", "gbk"]) == 2
+    assert "neither UTF-8 nor gbk" in capsys.readouterr().err
     assert main([*command, "--encoding", "cp1251"]) == 0
     assert "Зоя" in capsys.readouterr().out
     with pytest.raises(SystemExit):
         main([*command, "--encoding", "base64"])
-    assert "'base64' is no encoding" in capsys.readouterr().err
+    assert "'base64' isn't an encoding" in capsys.readouterr().err
     roster.write_bytes(b"\xd0\xcf\x11\xe0\0\0")
     assert main(["grade", str(trace), "--roster", str(roster)]) == 2
     assert "save it as .xlsx or as CSV" in capsys.readouterr().err

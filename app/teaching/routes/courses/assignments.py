@@ -110,13 +110,13 @@ def assignments_router(context: Context) -> APIRouter:
 
     @router.get("/movable")
     async def movable(request: Request, identity: str) -> JSONResponse:
-        """List the work of implicit courses. It belongs to the instructor key, so that is required."""
+        """List the lectures and homework outside courses. They belong to the instructor key, so that is required."""
         auth.check_instructor(request)
         return respond(moving.movable(courses))
 
     @router.post("/moves")
     async def move(request: Request, identity: str) -> JSONResponse:
-        """Move an implicit course's lecture or homework into this course, with its students and grades."""
+        """Move a lecture or homework that has no course into this one, with its students and grades."""
         body = await auth.body(request, Move)
         auth.check_instructor(request)
         course, owner = auth.owner(request, identity)

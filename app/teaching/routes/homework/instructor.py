@@ -50,7 +50,7 @@ def collection_router(context: Context) -> APIRouter:
 
     @router.post("")
     async def set_homework(request: Request) -> JSONResponse:
-        """Create homework with an implicit course. The pages set homework in ordinary courses instead."""
+        """Create homework outside a course. The pages set homework in courses instead."""
         body = await auth.body(request, CreateHomeworkRequest, MAX_TABLE_BYTES)
         auth.check_instructor(request)
         fields = body.model_dump(exclude={"students"})

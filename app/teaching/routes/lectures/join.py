@@ -81,7 +81,7 @@ def opening_router(context: Context, lectures: LectureRegistry) -> APIRouter:
 
     @router.post("/api/classes")
     async def open_lecture(request: Request) -> JSONResponse:
-        """Create a lecture with its presenter's room and its implicit course."""
+        """Create a lecture outside a course, with its presenter's room."""
         body = await auth.body(request, CreateLectureRequest, MAX_TABLE_BYTES)
         auth.check_instructor(request)
         read_title(body.title)

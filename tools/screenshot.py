@@ -141,7 +141,7 @@ def figure(site: Site, path: Path) -> None:
     page = site.new_user()
     scenario = load(ROOT / "lessons").lesson(LESSON).scenario("the-election-restriction")
     page.goto(f"/lab?lesson={LESSON}&scenario={scenario.id}")
-    reader = Reader(page, speed_keys="")
+    reader = Reader(page)
     for number, step in enumerate(scenario.steps[:2]):
         if number > 0:
             reader.press("next")

@@ -22,7 +22,7 @@ from app.learning.lessons.history import packaged_files, read_packaged
 from tests import commands
 from tests.app.line import NO_CERTIFICATES
 from tests.browser.legibility import Frames
-from tests.browser.windows import Windows
+from tests.browser.windows import Window, Windows
 from tests.lessons.samples import KINDS
 from tests.servers import nginx
 
@@ -304,6 +304,14 @@ class Profile:
         self._resident.goto(site)
         self._line = self.context.new_cdp_session(self._resident)
 
+    def open_pages_at(self, width: int, height: int) -> None:
+        """Set the size of the pages from `new_page`. Playwright cannot change a context's own viewport."""
+
+        def new_page() -> Page:
+            return Window(width, height).apply(BrowserContext.new_page(self.context))
+
+        self.context.new_page = new_page
+
     def forget(self, ports: Iterable[int | None]) -> None:
         """Close the test's pages, and clear cookies, routes and the storage of the given loopback ports."""
         for page in self.context.pages:
@@ -331,16 +339,21 @@ NewContext = Callable[..., BrowserContext]
 def new_context(
     browser: Browser, server: Server, profiles: dict[str, list[Profile]], watch: Watch, pytestconfig: pytest.Config
 ) -> Iterator[NewContext]:
-    """Provide a factory for clean browser contexts, whose pages close after the test."""
+    """Provide a factory for clean browser contexts, whose pages close after the test.
+
+    Contexts that differ only in `width` and `height` share a profile, and so its compiled scripts. A window that a
+    page opens has the size of `viewport` instead.
+    """
     lent: list[tuple[str, Profile]] = []
 
-    def make(width: int = 1440, height: int = 900, **options: Any) -> BrowserContext:
-        options = {"viewport": {"width": width, "height": height}, "reduced_motion": "reduce", **options}
+    def make(width: int | None = None, height: int | None = None, **options: Any) -> BrowserContext:
+        options = {"viewport": {"width": 1440, "height": 900}, "reduced_motion": "reduce", **options}
         kind = repr(sorted(options.items()))
         if profiles[kind]:
             profile = profiles[kind].pop()
         else:
             profile = Profile(browser, f"{server.url}/healthz", options, pytestconfig)
+        profile.open_pages_at(width or options["viewport"]["width"], height or options["viewport"]["height"])
         profile.context.on("page", watch.look_at)
         lent.append((kind, profile))
         return profile.context

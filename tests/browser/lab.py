@@ -14,6 +14,10 @@ from tests import commands
 from tests.browser.conftest import Server
 
 SPOKEN = re.compile(r"^(S\d)\b.*?, (\w[\w-]*), term (\d+), ")
+SPEEDS = (1, 2, 5, 10, 20)
+PRESS_KEYS = """(keys) => {
+  for (const key of keys) document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
+}"""
 DROPPED = re.compile(r"WebSocket connection to .* failed|net::ERR_CONNECTION_REFUSED")
 
 
@@ -173,6 +177,10 @@ class Lab:
         until = float(axis.get_attribute("aria-valuemax") or 0) + seconds - 0.001
         self.command(f"run {seconds * 1000:.0f}ms")
         self.page.wait_for_function("([axis, until]) => axis.ariaValueNow >= until", arg=[axis, until], polling=POLL_MS)
+
+    def play_at(self, speed: int) -> None:
+        """Set a speed with its keys, which also work while the timeline is hidden."""
+        self.page.evaluate(PRESS_KEYS, "0" + "=" * SPEEDS.index(speed))
 
     def faster(self) -> None:
         """Set the speed to 5x."""

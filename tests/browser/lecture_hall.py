@@ -7,11 +7,13 @@ from contextlib import ExitStack
 from typing import Any, Final
 
 import httpx
+import yaml
 from playwright.sync_api import Page, expect
 from websockets.sync.client import ClientConnection, connect
 from websockets.typing import Subprotocol
 
 from app.cli.sheets.reader import Reader
+from app.common.data import data_folder
 from app.common.wire import PROTOCOL
 from app.common.wire.browser import MAX_SPEED
 from app.learning.lessons import Scenario
@@ -24,10 +26,13 @@ from tests.app.classmates import act, vote
 from tests.app.line import NO_CERTIFICATES, Line
 from tests.browser.class_states import ask
 from tests.browser.conftest import TIMEOUT_MS, NewContext, Server
+from tests.browser.figures import built_in_figure_faults
 from tests.browser.lab import Lab
 from tests.browser.legibility import Frames
 from tests.browser.windows import SMALL, Windows, window_faults
 
+ELECTION: Final = "the-raft-algorithm/an-election"
+FLP: Final = "why-consensus-is-hard/you-are-the-network"
 MIN_VERDICT_PX: Final = 24
 """At 1280 by 720 pixels."""
 MAX_PRESSES: Final = 150
@@ -87,6 +92,18 @@ UNTIL: Final = """async ([wanted, timeout]) => {
 }""" % (STATE, PROBLEMS)  # noqa: UP031 - JavaScript has many braces
 
 
+def planned_scenarios() -> set[str]:
+    """Return the scenarios of all lectures in the course plans, as LESSON/SCENARIO."""
+    plans = (yaml.safe_load(path.read_text("utf-8")) for path in (data_folder("lessons") / "plans").glob("*.yaml"))
+    lectures = [each["options"] for plan in plans for each in plan["assignments"] if each["kind"] == "lecture"]
+    first = {f"{each['lesson']}/{each['scenario']}" for each in lectures}
+    return first.union(*(each.get("next_scenarios", ()) for each in lectures))
+
+
+PRESENTED: Final = planned_scenarios() | {ELECTION, FLP}
+"""The scenarios that test_clicker.py presents from start to end."""
+
+
 class LectureHall(ExitStack):
     """A class at one scenario. The pages have few device pixels, because painting is the largest cost.
 
@@ -106,6 +123,7 @@ class LectureHall(ExitStack):
     ) -> None:
         super().__init__()
         self.scenario, self.url = scenario, server.url
+        self._unchecked_figures = {number for number, step in enumerate(scenario.steps, 1) if step.figure}
         laptop = new_context(1280, 720, device_scale_factor=scale)
         ask(laptop.request, server.url, "/api/instructor", {"key": server.instructor_key})
         wanted = {"title": "Tuesday group", "name": "Dr. Okafor", "lesson": lesson, "scenario": scenario.id}
@@ -207,7 +225,7 @@ class LectureHall(ExitStack):
     def vote(self, option: int = 0) -> None:
         """Answer on the phone, unless the student has voted already."""
         if self.phone.locator(".predict.open .predict-f > .ghost:enabled").count():
-            Reader(self.phone, speed_keys="").choose(nth=option)
+            Reader(self.phone).choose(nth=option)
             Lab(self.phone).next_frame()
             assert window_faults(self.phone) == []
             self.phone.locator(".predict-f > .primary").click()
@@ -228,8 +246,8 @@ class LectureHall(ExitStack):
             assert state["move"] != "leave"
             self.press(self.projector)
 
-    def present(self, page: Page, frames: Frames | None = None) -> list[str]:
-        """Press PageDown until the scenario is over, and return the kinds of move that were made."""
+    def present(self, page: Page, frames: Frames) -> list[str]:
+        """Press PageDown until the scenario is over, check each slide and figure, and return the kinds of move made."""
         moves: list[str] = []
         while (state := self.check(page))["move"] != "leave":
             assert len(moves) < MAX_PRESSES, moves
@@ -244,8 +262,12 @@ class LectureHall(ExitStack):
             self.press(page)
         assert state["step"] == len(self.scenario.steps)
         self._check_slide(frames, state)
+        assert not self._unchecked_figures, f"the steps {self._unchecked_figures} showed no figure"
         return moves
 
-    def _check_slide(self, frames: Frames | None, state: dict[str, Any]) -> None:
-        if frames:
-            frames.check_at_rest(self.projector, f"step {state['step']} before {state['move']}")
+    def _check_slide(self, frames: Frames, state: dict[str, Any]) -> None:
+        frames.check_at_rest(self.projector, f"step {state['step']} before {state['move']}")
+        if state["move"] in ("turn", "leave") and state["step"] in self._unchecked_figures:
+            faults = built_in_figure_faults(self.projector, self.scenario.id, state["step"], "projector")
+            assert not faults, "\n".join(faults)
+            self._unchecked_figures.remove(state["step"])

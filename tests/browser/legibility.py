@@ -75,6 +75,11 @@ class Frames:
     def check_at_rest(self, page: Page, name: str) -> None:
         self._record(page, name, illegible_at_rest(page))
 
+    def save(self, page: Page, name: str) -> None:
+        """Save a screenshot, if there is a folder for them."""
+        if self.folder:
+            page.screenshot(path=self.folder / f"{name}.png")
+
     def report(self) -> str:
         """List every fault once, and the share of frames that have one."""
         share = f"{self.with_fault} of {self.count} frames ({self.with_fault / max(1, self.count):.1%}) have a fault"
@@ -86,8 +91,7 @@ class Frames:
         name = f"{self.count:03} {name}"
         for fault in faults:
             self.faults.setdefault(fault, name)
-        if self.folder:
-            stem = name.replace(" ", "-")
-            page.screenshot(path=self.folder / f"{stem}.png")
-            if faults:
-                (self.folder / f"{stem}.txt").write_text("".join(f"{each}\n" for each in faults), encoding="utf-8")
+        stem = name.replace(" ", "-")
+        self.save(page, stem)
+        if self.folder and faults:
+            (self.folder / f"{stem}.txt").write_text("".join(f"{each}\n" for each in faults), encoding="utf-8")

@@ -2,10 +2,23 @@
 
 from __future__ import annotations
 
-from playwright.sync_api import ElementHandle
+from playwright.sync_api import ElementHandle, Page
 
-from app.cli.sheets.reader import POLL_MS, Reader
+from app.cli.sheets.reader import POLL_MS, Input, Reader
 from tests.browser.lab import Lab
+
+
+class FastReader(Reader):
+    """A reader who plays each action at a speed, whichever the step has set. A page draws less often at a high one."""
+
+    def __init__(self, page: Page, speed: int = 20) -> None:
+        super().__init__(page)
+        self._speed = speed
+
+    def press(self, wanted: Input) -> None:
+        if wanted == "action":
+            Lab(self.page).play_at(self._speed)
+        super().press(wanted)
 
 
 def open_step(lab: Lab, address: str, step: str, number: int) -> Lab:
@@ -19,13 +32,13 @@ def open_step(lab: Lab, address: str, step: str, number: int) -> Lab:
     return lab
 
 
-def read_on(lab: Lab, *, steps: int = 0, twice: bool = False) -> int:
+def read_on(lab: Lab, *, steps: int = 0, twice: bool = False, speed: int = 20) -> int:
     """Play a scenario from the current step to its end, or for `steps` steps, and return the number of steps played.
 
-    With `twice`, press each action's button a second time to replay it.
+    With `twice`, press each action's button a second time to replay it. Lower the `speed` for a test of what is shown
+    while an action plays.
     """
-    # Play at 5x, whichever speed the step has set.
-    reader, read = Reader(lab.page, speed_keys="0=="), 1
+    reader, read = FastReader(lab.page, speed), 1
     while True:
         wanted = reader.next_input()
         if wanted == "end" or (wanted == "next" and read == steps):

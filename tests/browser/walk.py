@@ -48,8 +48,8 @@ class Walk:
         self.lab = Lab(page)
         self.lab.open(url)
 
-    def take(self) -> None:
-        """Play from the first step to the end of the last."""
+    def take(self, at_figure: Callable[[int], None] = lambda _: None) -> None:
+        """Play from the first step to the end of the last. At each figure, call a function with the step's number."""
         for at, step in enumerate(self.scenario.steps):
             self.at = at
             self.expect_step()
@@ -64,6 +64,7 @@ class Walk:
             self._check_page("end")
             if step.figure is not None:
                 self._check_screen(step, self._checker.check_figure)
+                at_figure(at + 1)
             if step is not self.scenario.steps[-1]:
                 self.press("Next")
 

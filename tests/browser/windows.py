@@ -32,9 +32,18 @@ class Window(NamedTuple):
     def __str__(self) -> str:
         return f"{self.width}x{self.height}"
 
+    @property
+    def is_small(self) -> bool:
+        """Whether the window is of one of the `SMALL` kinds."""
+        return any(
+            all(least <= length <= most for length, (least, most) in zip(self, KINDS[kind], strict=True))
+            for kind in SMALL
+        )
+
     def apply(self, page: Page) -> Page:
-        """Resize a page. A context of this size would not have the cache that tests share."""
-        page.set_viewport_size({"width": self.width, "height": self.height})
+        """Resize a page."""
+        if page.viewport_size != self._asdict():
+            page.set_viewport_size(self._asdict())
         return page
 
 

@@ -51,9 +51,6 @@ class _StuckError(Exception):
 class QuickReader(Reader):
     """A reader at the highest speed, which saves the frames that a real click waits for."""
 
-    def __init__(self, page: Page) -> None:
-        super().__init__(page, speed_keys="")
-
     def _click(self, control: Locator) -> None:
         control.evaluate("""(control) => {
           for (const key of "=====") document.body.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));

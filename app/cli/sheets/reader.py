@@ -56,13 +56,12 @@ def controls_to_change(panel: Locator, rule: str) -> Iterator[Locator]:
 
 
 class Reader:
-    """The controls of a lab's lesson panel, in any language. `speed_keys` are pressed before each action."""
+    """The controls of a lab's lesson panel, in any language."""
 
-    def __init__(self, page: Page, speed_keys: str) -> None:
+    def __init__(self, page: Page) -> None:
         self.page = page
         self.panel = page.locator("#lesson")
         self._box = self.panel.locator(".predict.open")
-        self._speed_keys = speed_keys
 
     def next_input(self) -> Input:
         """Wait until the panel expects something of the learner, and return what."""
@@ -72,9 +71,6 @@ class Reader:
 
     def press(self, wanted: Input) -> None:
         """Press the button for an input."""
-        if wanted == "action":
-            for key in self._speed_keys:
-                self.page.keyboard.press(key)
         self._click(self.panel.locator(BUTTONS[wanted]))
 
     def answer(self, question: Question | None = None) -> None:

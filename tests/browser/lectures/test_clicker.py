@@ -7,15 +7,13 @@ from pathlib import Path
 from random import Random
 
 import pytest
-import yaml
 from playwright.sync_api import Page, expect
 
 from app.cli.sheets.reader import controls_to_change
-from app.common.data import data_folder
 from app.learning.lessons import load
 from tests.browser.conftest import KINDS, NewContext, Server, start_server
 from tests.browser.lab import Lab
-from tests.browser.lecture_hall import MAX_PRESSES, LectureHall
+from tests.browser.lecture_hall import ELECTION, FLP, MAX_PRESSES, PRESENTED, LectureHall
 from tests.browser.legibility import Frames
 from tests.browser.round_player import BY_LENGTH
 from tests.browser.stage import Stage
@@ -23,20 +21,10 @@ from tests.catalogue import built_in_lessons
 from tests.lessons.option_repairs import write_option_repairs
 
 RAFT = "the-raft-algorithm"
-ELECTION = f"{RAFT}/an-election"
 ONE_WRITE = f"{RAFT}/the-path-of-one-write"
 """Its first step sets the speed, which must not make the projector lead."""
-FLP = "why-consensus-is-hard/you-are-the-network"
 ON_TWO_SCREENS = (FLP, "raft-in-practice/dials-no-rest")
 """A scenario with detours, and one whose first action can start by itself."""
-
-
-def planned_scenarios() -> list[str]:
-    """Return the scenarios of all lectures in the course plans, as LESSON/SCENARIO."""
-    plans = (yaml.safe_load(path.read_text("utf-8")) for path in (data_folder("lessons") / "plans").glob("*.yaml"))
-    lectures = [each["options"] for plan in plans for each in plan["assignments"] if each["kind"] == "lecture"]
-    first = {f"{each['lesson']}/{each['scenario']}" for each in lectures}
-    return sorted(first.union(*(each.get("next_scenarios", ()) for each in lectures)))
 
 
 def hall_for(new_context: NewContext, server: Server, name: str, scale: float = 0.25, **options) -> LectureHall:
@@ -47,7 +35,7 @@ def hall_for(new_context: NewContext, server: Server, name: str, scale: float = 
 
 
 def present(hall: LectureHall, page: Page, frames: Frames) -> None:
-    """Present a scenario in one window, and check its slides and votes."""
+    """Present a scenario in one window, and check its slides, figures and votes."""
     moves = hall.present(page, frames)
     assert not frames.faults, frames.report()
     assert "restart" not in moves
@@ -58,7 +46,7 @@ def present(hall: LectureHall, page: Page, frames: Frames) -> None:
     assert all(split["answered"] == 1 and split["came_true"] is not None for split in splits)
 
 
-@pytest.mark.parametrize("name", sorted({*planned_scenarios(), FLP} - {ELECTION}))
+@pytest.mark.parametrize("name", sorted(PRESENTED - {ELECTION}))
 def test_page_down_presents_a_scenario(new_context, server, name, frames, windows):
     """The test that moves to the next scenario presents `ELECTION`, in the lab's window."""
     one_screen = name not in ON_TWO_SCREENS

@@ -29,7 +29,7 @@ def send(page: Page, servers: list[str]) -> None:
 
 
 def test_class_answers_a_problem_and_watches_the_consequence(new_context: NewContext, server: Server) -> None:
-    dashboard = open_class(new_context(1280, 720).new_page(), server)
+    dashboard = open_class(new_context(viewport={"width": 1280, "height": 720}).new_page(), server)
     ada = student(new_context, server, dashboard.code, "Ada", on_a_phone=True)
     ben = student(new_context, server, dashboard.code, "Ben")
     answer(ada, STANDS)

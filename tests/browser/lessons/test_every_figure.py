@@ -1,37 +1,25 @@
-"""Every built-in figure is opened directly, on the projector and in a small window that is drawn from a seed.
+"""The built-in figures that no walk shows in a size are opened directly, in a lecture.
 
-test_every_scenario.py checks the same notes in the lab, so only the rounds of Invent Raft are checked there too.
+test_every_scenario.py checks the figures in the lab and in a small window, except for the rounds of Invent Raft.
+test_clicker.py checks those of the scenarios that it presents on the projector.
 """
 
 import pytest
 
 from tests.browser.class_states import ask
 from tests.browser.conftest import TIMEOUT_MS
-from tests.browser.figures import FAULTS, figure_faults
+from tests.browser.figures import FAULTS, PROJECTOR, built_in_figure_faults, figure_faults
 from tests.browser.lab import Lab
-from tests.browser.lecture_hall import SKIP_TIME
-from tests.browser.windows import LARGE, SMALL, Window
+from tests.browser.lecture_hall import PRESENTED, SKIP_TIME
+from tests.browser.windows import LARGE, SMALL
 from tests.catalogue import built_in_lessons
 
 SCENARIOS = {
     f"{lesson.number}.{scenario.number}-{scenario.id}": (lesson, scenario)
     for lesson in built_in_lessons().working
     for scenario in lesson.scenarios
+    if f"{lesson.id}/{scenario.id}" not in PRESENTED
 }
-PROJECTOR, PHONE = Window(1280, 720), Window(390, 844)
-ESSENTIALS = {
-    ("the-runbook", 2, "phone"): ['#stage [data-server=S1] :text("Follower")'],
-    ("the-path-of-one-write", 3, "phone"): ['#stage [data-server=S1] :text("x=2")'],
-    ("the-path-of-one-write", 6, "projector"): ['#stage [data-server=S2] .ballot:text("2, voted S4")'],
-    ("the-election-restriction", 3, "phone"): ["#cell-S4-2:not(.clipped)", '.mx-band-h :text("future leader")'],
-    ("log-repair", 3, "phone"): ["#cell-S1-1:not(.clipped)", '.mx-band-h :text("Committed")'],
-    ("log-repair", 4, "projector"): ["#cell-S1-1:not(.clipped)", '.mx-band-h :text("Committed")'],
-    ("a-leader-that-does-not-know", 3, "phone"): ['#stage [data-server=S5] :text("was cut off")'],
-    ("what-another-server-buys", 5, "projector"): ['#stage [data-server=S3] :text("restarted")'],
-    ("what-another-server-buys", 6, "phone"): ['.region-label :text("Enough")', '#stage .tag :text("Removed")'],
-    ("one-server-at-a-time", 2, "phone"): ["#client [data-client=c1]", "#client [data-client=c2]", ".mx-trace"],
-}
-"""Selectors for facts that a figure needs although no note points at them, in the sizes that barely have room."""
 PRESS_UNTIL = """async ([wanted, timeout]) => {
   for (const until = performance.now() + timeout; performance.now() < until; await new Promise(requestAnimationFrame)) {
     const line = document.querySelector(".clicker");
@@ -53,13 +41,14 @@ def press_until(page, wanted):
 
 
 def present_last_step(context, server, lesson, scenario):
-    """Open a lecture at its last step, and play that to its end."""
+    """Open a lecture on the projector at its last step, and play that to its end."""
     ask(context.request, server.url, "/api/instructor", {"key": server.instructor_key})
     wanted = {"title": "Tuesday group", "name": "Dr. Okafor", "lesson": lesson.id, "scenario": scenario.id}
     opened, page = ask(context.request, server.url, "/api/classes", wanted), context.new_page()
     page.add_init_script(SKIP_TIME)
-    page.goto(f"{server.url}/lab?class={opened['class']}&step={scenario.steps[-1].id}")
-    page.get_by_role("group", name=f"Step {len(scenario.steps)} of").wait_for()
+    page.goto(f"{server.url}/lab?class={opened['class']}&step={scenario.steps[-1].id}&mode=projector")
+    page.locator(f'#lesson .steps[aria-label^="Step {len(scenario.steps)} of"]').wait_for(state="attached")
+    page.locator(".slide").wait_for()
     press_until(page, "leave")
     return page
 
@@ -67,32 +56,21 @@ def present_last_step(context, server, lesson, scenario):
 @pytest.mark.parametrize("name", SCENARIOS)
 def test_every_note_points_at_something_visible_at_every_size(new_context, server, frames, windows, name):
     lesson, scenario = SCENARIOS[name]
-    page = present_last_step(new_context(device_scale_factor=frames.scale), server, lesson, scenario)
+    page = present_last_step(new_context(*PROJECTOR, device_scale_factor=frames.scale), server, lesson, scenario)
     numbers, faults = [number for number, step in enumerate(scenario.steps, 1) if step.figure], []
-    sizes = {"lab": windows.draw(*LARGE)} if scenario.is_round else {}
-    sizes |= {"projector": PROJECTOR, "small": windows.draw(*SMALL)}
-    if any((scenario.id, number, "phone") in ESSENTIALS for number in numbers):
-        sizes["phone"] = PHONE
+    sizes = {"projector": PROJECTOR}
+    if scenario.is_round:
+        sizes |= {"lab": windows.draw(*LARGE), "small": windows.draw(*SMALL)}
     for size, window in sizes.items():
-        if size == "small":
+        if size == "lab":
             page.keyboard.press("Shift+P")
+            page.locator(".slide").wait_for(state="hidden")
         window.apply(page)
-        if size == "projector":
-            page.keyboard.press("Shift+P")
-            page.locator(".slide").wait_for()
         numbers.reverse()
         for number in numbers:
-            if size == "phone" and (scenario.id, number, size) not in ESSENTIALS:
-                continue
             press_until(page, number)
-            faults += [f"step {number}, {window}: {fault}" for fault in figure_faults(page, number)]
-            faults += [
-                f"step {number}, {size}: {essential} is missing"
-                for essential in ESSENTIALS.get((scenario.id, number, size), [])
-                if not page.locator(essential).first.is_visible()
-            ]
-            if frames.folder:
-                page.screenshot(path=frames.folder / f"{number}-{size}.png")
+            faults += built_in_figure_faults(page, scenario.id, number, size)
+            frames.save(page, f"{number}-{size}")
     assert not faults, "\n".join(faults)
 
 

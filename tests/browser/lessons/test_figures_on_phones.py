@@ -41,7 +41,7 @@ def test_the_servers_take_the_room_that_a_label_needed_before_its_font_arrived(n
 def test_a_question_about_votes_shows_the_end_of_every_log_and_takes_only_a_count(new_context, server):
     page = new_context(320, 640).new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=the-election-restriction")
-    reader = Reader(page, speed_keys="")
+    reader = Reader(page)
     # The first step's action, Next, and the second step's action.
     for _ in range(3):
         reader.press(reader.next_input())

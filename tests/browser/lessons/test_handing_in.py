@@ -5,11 +5,11 @@ import re
 from playwright.sync_api import expect
 
 from app.cli import main
-from app.cli.sheets.reader import Reader
 from app.teaching.autograders.package import grade_package
 from tests.browser.class_states import ask
 from tests.browser.lab import Lab
 from tests.browser.practice import ProblemPage
+from tests.browser.reader import FastReader
 from tests.grading.archives import grade
 from tests.grading.gradescope import Autograder
 from tests.grading.sessions import assignment, the_scenario
@@ -36,7 +36,7 @@ def test_the_saved_work_of_the_game_on_flp_earns_the_points_of_the_lab(new_conte
     lab = Lab(page).open(f"{server.url}/lab?lesson={LESSON}&scenario={FLP}")
     share = page.get_by_role("button", name="Save or share")
     expect(share).to_be_hidden()
-    reader, questions, step = Reader(page, speed_keys="0=="), iter(the_scenario(LESSON, FLP).questions), 1
+    reader, questions, step = FastReader(page), iter(the_scenario(LESSON, FLP).questions), 1
     while (wanted := reader.next_input()) != "end":
         if wanted == "answer":
             reader.answer(next(questions))
@@ -83,7 +83,7 @@ def test_the_first_answer_survives_a_reload_starting_over_and_a_move_to_another_
     page = new_context(1280, 720, reduced_motion="reduce").new_page()
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election&step=6")
     page.get_by_role("button", name="Skip anyway").click()
-    reader = Reader(page, speed_keys="0==")
+    reader = FastReader(page)
     freeze_the_leader()
     reader.choose("older")
     page.get_by_role("button", name="Lock in answer").click()
@@ -102,7 +102,7 @@ def test_the_first_answer_survives_a_reload_starting_over_and_a_move_to_another_
     file = save_as(lab, "Ada", "1 of 15 points", tmp_path)
 
     page = new_context(390, 844, reduced_motion="reduce").new_page()
-    lab, reader = Lab(page).open(f"{server.url}/lab"), Reader(page, speed_keys="0==")
+    lab, reader = Lab(page).open(f"{server.url}/lab"), FastReader(page)
     page.get_by_role("button", name="Save or share").click()
     with page.expect_file_chooser() as chooser:
         page.get_by_role("menuitem", name="Open a file").click()
@@ -146,7 +146,7 @@ def test_the_first_answer_survives_a_reload_starting_over_and_a_move_to_another_
 
 def test_a_file_from_the_middle_of_an_action_continues_into_the_lessons_run(new_context, server, tmp_path):
     page = new_context(1280, 720, reduced_motion="reduce").new_page()
-    lab, reader = Lab(page).open(f"{server.url}/lab?lesson={LESSON}&scenario=the-runbook&step=4"), Reader(page, "0==")
+    lab, reader = Lab(page).open(f"{server.url}/lab?lesson={LESSON}&scenario=the-runbook&step=4"), FastReader(page)
     page.get_by_role("button", name="Skip anyway").click()
     assert reader.next_input() == "action"
     reader.press("action")
@@ -162,7 +162,7 @@ def test_a_file_from_the_middle_of_an_action_continues_into_the_lessons_run(new_
     chooser.value.set_files(file)
     page.get_by_role("button", name="Continue: Manual failover").click()
     Lab(page).ready()
-    lab, reader, scenario = Lab(page), Reader(page, "0=="), the_scenario(LESSON, "the-runbook")
+    lab, reader, scenario = Lab(page), FastReader(page), the_scenario(LESSON, "the-runbook")
     for question in ("how-many", "unheard"):
         while (wanted := reader.next_input()) != "answer":
             reader.press(wanted)
@@ -182,7 +182,7 @@ def test_a_full_storage_is_reported_and_the_work_can_still_be_saved(new_context,
     page = new_context(1280, 720, reduced_motion="reduce").new_page()
     page.add_init_script("Storage.prototype.setItem = () => { throw new DOMException('', 'QuotaExceededError'); }")
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
-    reader = Reader(page, speed_keys="0==")
+    reader = FastReader(page)
     assert reader.next_input() == "answer"
     reader.answer(next(iter(the_scenario("the-raft-algorithm", "an-election").questions)))
     expect(lab.notices).to_contain_text("This browser's storage is full")

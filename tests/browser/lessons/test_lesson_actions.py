@@ -7,12 +7,11 @@ import re
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from app.cli.sheets.reader import Reader
 from tests.browser.conftest import NewContext, Server
 from tests.browser.lab import Lab
 from tests.browser.legibility import illegible_at_rest
 from tests.browser.network import Network
-from tests.browser.reader import open_step, read_on
+from tests.browser.reader import FastReader, open_step, read_on
 from tests.catalogue import built_in_lessons
 
 RUNBOOK = "/lab?lesson=why-consensus-is-hard&scenario=the-runbook"
@@ -255,6 +254,7 @@ def test_the_next_action_removes_the_notice_of_a_refusal(page: Page, server: Ser
 def test_playing_after_restarting_a_step_forks_a_branch(page: Page, server: Server) -> None:
     lab = Lab(page).open(server.url + WRITE_IT)
     for action in ("Make S1 the leader", "Crash it"):
+        lab.play_at(5)
         lab.lesson.locator(".act.next", has_text=action).click()
         lab.lesson.get_by_role("button", name=f"Done: {action}").wait_for()
     lab.server("S2").click()
@@ -297,11 +297,13 @@ def test_a_reload_continues_with_the_next_action(page: Page, server: Server) -> 
     read_on(lab, steps=2)
     lab.lesson.get_by_role("button", name="Next").click()
     lab.lesson.get_by_role("button", name="Add a second server").click()
+    lab.play_at(20)
     third = lab.lesson.locator(".act.next", has_text="Add a third server")
     expect(third).to_be_visible()
     page.reload()
     lab.ready()
     expect(lab.lesson.get_by_role("button", name="Done: Add a second server")).to_be_visible()
+    lab.play_at(20)
     third.click()
     expect(lab.lesson.locator(".btn.next.ready")).to_be_visible()
     page.reload()
@@ -380,6 +382,7 @@ def test_on_a_phone_a_step_with_many_views_is_read_from_its_start(
 def test_a_play_only_action_stays_done_after_a_reload(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=raft-in-practice&scenario=from-three-to-five")
     for name in ("Make S1 the leader", "Add S4 and S5", "Let C-old,new commit"):
+        lab.play_at(20)
         lab.lesson.locator(".act.next", has_text=name).click()
     following = lab.lesson.locator(".act.next", has_text="Finish the change")
     expect(following).to_be_visible()
@@ -399,7 +402,7 @@ def test_a_paused_action_can_be_resumed_from_the_past(page: Page, server: Server
     page.keyboard.press("Home")
     following = lab.lesson.locator(".act.next")
     expect(following).to_have_text("Go on: see what follows")
-    page.keyboard.press("0")
+    lab.play_at(5)
     lab.lesson.get_by_role("button", name="Go on", exact=True).click()
     expect(lab.lesson.get_by_role("button", name="Done: Elect S1")).to_be_visible()
     expect(following).to_contain_text("Cut S3 off")
@@ -413,7 +416,7 @@ def test_scrolling_an_element_into_view_does_not_move_the_lab(new_context: NewCo
 
 
 def test_on_a_phone_a_recording_links_back_to_its_lesson(new_context: NewContext, server: Server) -> None:
-    context = new_context(390, 844)
+    context = new_context(viewport={"width": 390, "height": 844})
     lab = Lab(context.new_page()).open(f"{server.url}/lab?lesson=capstone&scenario=etcd-beside-the-paper")
     with context.expect_page() as opened:
         lab.lesson.get_by_role("link", name="Watch etcd").click()
@@ -450,7 +453,7 @@ def test_an_earlier_step_leads_back_to_the_moment_of_its_figure(page: Page, serv
 
 def test_a_verdict_and_a_conclusion_are_shown_only_with_their_moments(page: Page, without_figures: Server) -> None:
     lab = Lab(page).open(f"{without_figures.url}/lab?lesson=the-raft-algorithm&scenario=an-election")
-    reader = Reader(page, speed_keys="0===")
+    reader = FastReader(page, speed=10)
     feedback, conclusion = lab.lesson.locator(".feedback"), lab.lesson.locator(".reveal")
     again = lab.lesson.get_by_role("button", name="Show it again")
     while (wanted := reader.next_input()) != "answer":

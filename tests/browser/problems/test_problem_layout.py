@@ -67,7 +67,7 @@ def test_a_problem_with_its_answer_and_feedback_needs_no_scrolling(new_context, 
 
 
 def test_a_projected_problem_and_its_answer_fit_with_large_text(new_context, server):
-    dashboard = open_class(new_context(1280, 720, reduced_motion="reduce").new_page(), server)
+    dashboard = open_class(new_context(viewport={"width": 1280, "height": 720}).new_page(), server)
     page = present(dashboard.page).page
     page.keyboard.press("Shift+P")
     page.get_by_role("button", name="Pose a problem").click()

@@ -54,8 +54,9 @@ def table_in(path: Path, encoding: str = "") -> str:
         table, notes = read_with_notes(content, encoding)
     except UnknownEncodingError as error:
         cause = f"the file is neither UTF-8 nor {encoding}; save it as CSV UTF-8" if encoding else error
-        options = "".join(f"\n  {name}: {names}" for name, names in error.readings.items())
-        raise FileError(f"{path}: {cause}, or name the right spelling with --encoding:{options}") from None
+        for name, names in error.readings.items():
+            print_error(f"--encoding {name}: {names}")
+        raise FileError(f"{path}: {cause}, or add the option above that has the right spelling") from None
     except TableFileError as error:
         raise FileError(f"{path}: {error}") from None
     if table.sheet:

@@ -144,7 +144,7 @@ def test_a_roster_that_is_not_unicode_needs_its_encoding(tmp_path: Path, capsys:
     roster.write_bytes("participant;name\nAda;Зоя\n".encode("cp1251"))
     command = ["grade", str(trace), "--roster", str(roster), "--names", "--unsigned", "100"]
     assert main(command) == 2
-    assert re.search(r"(?s)isn't UTF-8.* --encoding:.*\n  cp1251: Зоя\n", capsys.readouterr().err)
+    assert re.search(r"(?s)--encoding cp1251: Зоя\n.*isn't UTF-8", capsys.readouterr().err)
     assert main([*command, "--encoding", "gbk"]) == 2
     assert "neither UTF-8 nor gbk" in capsys.readouterr().err
     assert main([*command, "--encoding", "cp1251"]) == 0

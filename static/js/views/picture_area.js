@@ -15,7 +15,6 @@ import { t } from "../words/translate.js";
 const IDS = { stage: "stage", logs: "logs", inspector: "inspector", picture: "picture" };
 /** @type {Record<string, string>} */
 const SWITCHES = { stage: t("Show the cluster"), logs: t("Show the logs") };
-const TRACKS = ["--first", "--second", "--third"];
 const ROW = { min: 19, good: 27, figure: 34, max: 46 };
 /** The height of the logs without their rows, and what the columns of voters and the Logs tab's controls add to it. */
 const [LOGS_FRAME, VOTERS_HEAD, LOGS_CONTROLS] = [48, 34, 44];
@@ -167,11 +166,11 @@ export function createPictureArea() {
     const tracks = rows.map(({ min, height, isRigid }) =>
       isRigid && mayBeRigid ? "minmax(0, max-content)" : `minmax(${rows.length > 1 ? min : 0}px, ${height}${unit})`
     );
-    TRACKS.forEach((name, at) => body.style.setProperty(name, tracks[at] ?? "0"));
-    body.style.setProperty("--panel", `${text}fr`);
+    const [first = "0", second = "0", third = "0"] = tracks;
+    [first, second, third, `${text}fr`].forEach((size, at) => body.style.setProperty(`--track-${at + 1}`, size));
     const logs = views.find(({ view }) => view === "logs")?.height ?? 0;
     const row = Math.min(ROW.max, (logs - logsFrame(vm)) / countRows(vm));
-    body.style.setProperty("--slot-row-h", `${Math.max(ROW.min, Math.floor(row))}px`);
+    document.getElementById(IDS.logs)?.style.setProperty("--slot-row-h", `${Math.max(ROW.min, Math.floor(row))}px`);
   }
 
   /** @param {ViewModel} vm */

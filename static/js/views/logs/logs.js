@@ -388,7 +388,7 @@ class LogMatrix {
     this.#step = lessonStep;
     const given = Math.max(0, ...Object.values(origin?.servers ?? {}).map(lastIndex));
     this.#entries = Math.max(this.#entries, given + plannedEntries(lesson), last);
-    setProperty(document.body, "--entries-w", `${neededWidth(this.#entries, MIN_WIDTHS, scale)}px`);
+    this.root.parentElement?.style.setProperty("--entries-w", `${neededWidth(this.#entries, MIN_WIDTHS, scale)}px`);
   }
 
   /**

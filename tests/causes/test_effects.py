@@ -1,4 +1,4 @@
-"""What is said to follow from an action is true of two separate runs, with and without it."""
+"""The reported effects of an action agree with two separate runs, with and without it."""
 
 from random import Random
 

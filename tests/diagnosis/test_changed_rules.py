@@ -102,7 +102,7 @@ def check_cure(session, cure, is_stalled):
     """Follow a cure without a warning. If a cure of a stall does harm, check that no plain repair is safe instead."""
     if cure.harm is None and "force" not in cure.script:
         if not follow(session, cure.script)[1]:
-            # A changed rule that stays may go on committing later than Raft would, which is not the cure's doing.
+            # A changed rule that stays may still commit later than Raft would, which the cure does not cause.
             fork = list(session.timeline.branches.values())[-1]
             keys = {each.says.key for each in session.checks(fork).findings if each.property != "liveness"}
             assert keys == {Found.commit_index_too_low.key}, cure.says

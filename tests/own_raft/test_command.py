@@ -8,15 +8,14 @@ from pathlib import Path
 
 import pytest
 
-from app.checking.own_raft.in_process import COMMAND, SourceProgram
 from app.checking.own_raft.process import Timeouts
 from app.checking.own_raft.running import RunPlan, StageRunner
 from app.checking.own_raft.stage import STAGES
+from app.checking.own_raft.trial import Program
 from app.cli import main
 from app.lab.offline.imported_log import render_log
 from raft_core.observe.observed import Observed
 from raft_core.observe.read import read_log
-from tests.own_raft.faults import on_starter
 
 WHOLE = Path(__file__).parent / "programs" / "raft.py"
 
@@ -70,8 +69,7 @@ def test_replay_of_a_fixed_bug_succeeds(tmp_path: Path, capsys: pytest.CaptureFi
 
 @pytest.mark.slow
 def test_complete_raft_passes_every_stage() -> None:
-    """test_in_process.py checks that a child process gets the same report."""
-    program = SourceProgram(COMMAND, Timeouts(), on_starter(WHOLE.read_text(encoding="utf-8")))
+    program = Program((sys.executable, str(WHOLE)), Timeouts())
     reports = list(StageRunner(RunPlan(program, schedules=4, seeds=1)).stages())
     assert [check for report in reports for check in report.checks if check.state != "passed"] == []
     assert [(report.stage, report.state) for report in reports] == [(stage, "passed") for stage in STAGES]

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import asyncio
 import sys
+from dataclasses import replace
 from typing import Final
 
 from fastapi import APIRouter, Request
@@ -63,7 +64,10 @@ def saved_work_router(context: LabContext) -> APIRouter:
             # Parsing a revision is slow. A browser has no threads.
             for revision in named if sys.platform != "emscripten" else ():
                 await asyncio.to_thread(history.preload, lesson.id, revision)
-            revisions = history.revisions(lesson.id, named)
+            revisions = [
+                replace(each, scenarios=each.translations.get(words.tag, each).scenarios)
+                for each in history.revisions(lesson.id, named)
+            ]
             assignment, name = assignment_of(revisions[0], None, revisions), " ".join(body.name.split())
             workers = context.workers.for_visitor(address_of(request))
             arguments = assignment, lesson, body.traces, name, context.signer, words, body.browser, body.attempts

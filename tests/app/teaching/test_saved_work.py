@@ -9,6 +9,7 @@ import pytest
 
 from app.cli import main
 from tests.app.classmates import LESSON, SCENARIO, instructor, person
+from tests.app.curious import wrong_choice
 from tests.app.homework import begin, enter, scores, set_homework, work
 from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
 from tests.app.students import Wanderer
@@ -16,6 +17,7 @@ from tests.app.watching import ask
 from tests.grading.archives import grade
 from tests.grading.classes import attempt
 from tests.grading.gradescope import Autograder, run_together
+from tests.grading.sessions import changed, record_solution
 from tests.grading.uploads import upload
 
 pytestmark = [pytest.mark.slow, pytest.mark.one_server(reason="plays in the server's rooms")]
@@ -174,6 +176,17 @@ def test_the_credit_for_a_problem_is_the_graders(served, results, tmp_path, caps
     assert own["problem"] == without_runs["problem"]
     *_, points, possible = capsys.readouterr().out.split(",")
     assert own["problem"]["percent"] == 100 * float(points) / float(possible)
+
+
+def test_the_results_of_work_on_an_earlier_revision_are_in_the_students_language(served):
+    earlier = served.context.library.history.find(LESSON, "0ecc6e63bd22")
+    trace = record_solution(LESSON, earlier.scenario(SCENARIO), choose=wrong_choice)
+    ada = person(served)
+    ada.client.headers["Accept-Language"] = "zh-CN"
+    [saved] = save(ada, [changed(trace, "header", revision=earlier.revision.id)])["scenarios"]
+    prompts = [each["prompt"] for each in saved["questions"].values()]
+    assert prompts
+    assert not any(prompt.isascii() for prompt in prompts)
 
 
 def test_the_file_says_what_it_contains_and_never_signs_a_name_or_an_edit(served):

@@ -7,6 +7,7 @@ from app.learning.lessons.history import LessonHistory
 from raft_core import ENGINE_VERSION
 from tests.app.released_program import build_released_autograder
 from tests.catalogue import built_in_lessons
+from tests.grading.classes import saved_page
 from tests.grading.gradescope import Autograder, run_together
 from tests.grading.sessions import FIRST, KEY, LESSON, changed, current_session, graded, record_solution, signed
 
@@ -20,16 +21,18 @@ def test_a_released_autograder_refuses_new_work_and_still_grades_stored_homework
     (key := tmp_path / "signing.key").write_bytes(KEY)
     package = build_released_autograder(tmp_path / "release", "--key", key)
     scenario = LessonHistory(built_in_lessons).find(LESSON, RELEASED_REVISION).scenario(FIRST)
-    stored = changed(record_solution(LESSON, scenario), "header", revision=RELEASED_REVISION)
+    stored = signed(changed(record_solution(LESSON, scenario), "header", revision=RELEASED_REVISION)).decode()
+    new = signed(current_session("Ada", "split-votes")).decode()
     autograders = {}
-    for name, trace in {"new": current_session("Ada"), "stored": stored}.items():
+    for name, traces in {"new": [new], "stored": [stored], "both": [stored, new]}.items():
         (tmp_path / name).mkdir()
         autograders[name] = Autograder(tmp_path / name, package)
-        (autograders[name].submission / "run.trace.jsonl").write_bytes(signed(trace))
-    results = run_together(autograders)
-    assert results["new"]["score"] == 0
-    assert "recorded with a different revision of the lesson" in results["new"]["output"]
-    assert results["stored"]["score"] == graded(signed(current_session("Ada"))).score > 0
+        (autograders[name].submission / "Ada.html").write_text(saved_page("Ada", traces, key=KEY), encoding="utf-8")
+    results, points = run_together(autograders), graded(signed(current_session("Ada"))).score
+    assert points > 0
+    assert {name: result["score"] for name, result in results.items()} == {"new": 0, "stored": points, "both": points}
+    refused = [name for name, each in results.items() if "recorded with a different revision" in each["output"]]
+    assert refused == ["new", "both"]
 
 
 @pytest.mark.slow

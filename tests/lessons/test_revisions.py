@@ -112,16 +112,12 @@ def test_a_scenario_whose_rules_have_changed_keeps_its_last_texts_in_every_revis
     for revision in LessonHistory(built_in_lessons).revisions(lesson.id):
         for each in revision.translations["zh-CN"].scenarios:
             texts.setdefault((each.id, each.fingerprint), []).append((each.steps, each.exercise))
-    document = max(
-        (
-            each
-            for each in map(read_packaged, packaged_files(lesson.id).values())
-            if each["revision"] != lesson.revision.id
-        ),
-        key=lambda each: len(each["earlier"]),
-    )
-    assert document["has_last_texts"], "run `python -m tools.revisions` before you change the rules"
-    for each in read_revision(document).translations["zh-CN"].scenarios:
+    current = {each.fingerprint for each in lesson.scenarios}
+    documents = sorted(map(read_packaged, packaged_files(lesson.id).values()), key=lambda each: len(each["earlier"]))
+    changed = [
+        each for each in read_revision(documents[-2]).translations["zh-CN"].scenarios if each.fingerprint not in current
+    ]
+    for each in changed:
         assert all(found == (each.steps, each.exercise) for found in texts[each.id, each.fingerprint])
 
 

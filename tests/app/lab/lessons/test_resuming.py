@@ -81,7 +81,7 @@ async def test_trace_cannot_be_resumed_if_its_lesson_changed(make_settings: Make
     workers.close()
 
 
-def test_a_lesson_keeps_the_edition_that_released_autograders_accept(make_settings: MakeSettings) -> None:
+def test_a_lesson_that_names_no_edition_uses_edition_2(make_settings: MakeSettings) -> None:
     async def edition_of(**wanted) -> int:
         workers = Workers()
         room = await open_room(OpenRoomRequest(**wanted), load(KINDS), make_settings(), Metrics(), workers)

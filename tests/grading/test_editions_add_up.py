@@ -15,20 +15,21 @@ from tests.app.curious import wrong_choice
 from tests.catalogue import built_in_lessons
 from tests.grading.sessions import HANDED_IN, changed, record_solution
 
+SCENARIOS = [
+    ("the-raft-algorithm", "0ecc6e63bd22", "an-election"),
+    ("why-consensus-is-hard", "eceb364f7b27", "the-runbook"),
+    ("why-consensus-is-hard", "eceb364f7b27", "the-november-storm"),
+    ("raft-in-practice", "7acfd15cd221", "compaction"),
+]
+"""Each with its revision in 0.11.0. The second and third have other conditions in edition 3."""
+
 
 def skip(_question):
     return None
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("lesson", "revision", "scenario"),
-    [
-        ("the-raft-algorithm", "0ecc6e63bd22", "an-election"),
-        ("why-consensus-is-hard", "eceb364f7b27", "the-runbook"),
-        ("why-consensus-is-hard", "eceb364f7b27", "the-november-storm"),
-    ],
-)
+@pytest.mark.parametrize(("lesson", "revision", "scenario"), SCENARIOS)
 def test_the_first_answer_counts_across_the_upgrade(lesson, revision, scenario):
     new, old = built_in_lessons().lesson(lesson), LessonHistory(built_in_lessons).find(lesson, revision)
     assignment = assignment_of(new, revisions=[old])
@@ -54,3 +55,19 @@ def test_the_first_answer_counts_across_the_upgrade(lesson, revision, scenario):
         assert score(play(old, first, HANDED_IN), later) == expected
         scores.add(expected)
     assert len(scores) > 1
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("lesson", "revision", "scenario"), SCENARIOS)
+def test_homework_with_one_revision_takes_a_file_from_the_other_edition(lesson, revision, scenario):
+    both = built_in_lessons().lesson(lesson), LessonHistory(built_in_lessons).find(lesson, revision)
+
+    def grade(assigned, played, choose):
+        trace = record_solution(lesson, played.scenario(scenario), "Ada", choose)
+        trace = changed(trace, "header", revision=played.revision.id)
+        result = Grader({lesson: assignment_of(assigned)}).grade("run", trace.encode())
+        return result.status, result.claims, result.score
+
+    for assigned, played in permutations(both):
+        for choose in (right, wrong_choice):
+            assert grade(assigned, played, choose) == grade(assigned, assigned, choose)

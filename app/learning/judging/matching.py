@@ -7,22 +7,41 @@ and assigned to the one that confirms their goals and answers.
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
+from typing import Final
 
 from app.learning.judging.assignment import setup_of
 from app.learning.judging.lesson_replay import LessonReplay, TooLongError
 from app.learning.judging.verdicts import claims_of
 from app.learning.lessons.model import Scenario
+from raft_core.settings import DEFAULTS
+from raft_core.sim.scenario import Scenario as Setup
 from raft_core.trace.read import Trace
 from raft_core.trace.verify import Verification, verify
 
+ADDED_SETTINGS: Final = {"snapshot_chunk": 20, "max_inflight": 20}
+"""Each built-in scenario has one of these only so that autograders up to 0.11.0 don't recognize its cluster."""
+
 
 def possible_versions(trace: Trace, versions: Iterable[Scenario]) -> list[Scenario]:
-    """Return the versions of a scenario that begin with the trace's cluster, in order and without duplicates."""
+    """Return the versions of a scenario that begin with the trace's cluster, in order and without duplicates.
+
+    If there are none, `ADDED_SETTINGS` are ignored, so that homework takes files from before and after an upgrade.
+    """
+    setups = [(version, setup_of(version.setup)) for version in versions]
+    found = [version for version, setup in setups if setup == trace.scenario] or [
+        version for version, setup in setups if _without_added(setup) == _without_added(trace.scenario)
+    ]
     distinct: dict[str, Scenario] = {}
-    for version in versions:
-        if setup_of(version.setup) == trace.scenario:
-            distinct.setdefault(version.fingerprint, version)
+    for version in found:
+        distinct.setdefault(version.fingerprint, version)
     return list(distinct.values())
+
+
+def _without_added(setup: Setup) -> Setup:
+    """Return a setup with the default for each of `ADDED_SETTINGS` that it has."""
+    added = [key for key, value in ADDED_SETTINGS.items() if getattr(setup.settings, key) == value]
+    return replace(setup, settings=replace(setup.settings, **{key: getattr(DEFAULTS, key) for key in added}))
 
 
 def best_replay(

@@ -61,7 +61,7 @@ def test_a_wrong_answer_is_shown_with_the_outcome_and_feedback(page: Page, folde
 
 def test_a_modified_trace_is_flagged_and_scores_zero(page: Page, folder: Path) -> None:
     page.goto((folder / "Eve.html").as_uri())
-    expect(page.get_by_role("main")).to_contain_text("Score 0 of 140")
+    expect(page.get_by_role("main")).to_contain_text("Score 0 of 141")
     expect(page.get_by_role("main")).to_contain_text("the replay differs at position 3")
     expect(page.get_by_role("main")).to_contain_text("If it were verified, it would score")
 

@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+import weakref
+
 import pytest
 
+from app.checking.own_raft.attempt import ScriptAttempt
 from app.checking.own_raft.console import Console
 from app.checking.own_raft.report import document
 from app.checking.own_raft.running import StageReport
@@ -75,3 +78,11 @@ def test_the_report_claims_no_check_if_the_no_op_goes_with_all_old_entries():
     assert (stage["checks"], skipped["counts"], report["tests_version"]) == ([], False, ENGINE_VERSION)
     assert f"even {SCENE.repeats[-1]} together with its no-op" in skipped["says"]
     assert "Figure 8 didn't arise" in skipped["says"]
+
+
+def test_a_finished_attempt_is_freed_without_the_garbage_collector():
+    attempt = ScriptAttempt(STAGE, SCENE)
+    attempt.play(program(), SEED)
+    reference = weakref.ref(attempt)
+    del attempt
+    assert reference() is None

@@ -37,14 +37,25 @@ class FoundError(Exception):
         self.finding = finding
 
 
+class _CurrentWorld:
+    """Returns the newest world of a run when it is called.
+
+    A method of `ScriptAttempt` would form a reference cycle, and leave all worlds to the slow garbage collector.
+    """
+
+    session: Session
+
+    def __call__(self) -> World:
+        return self.session.world(self.session.main)
+
+
 class ScriptAttempt:
     """A run of a script in one way. With `copies`, the script repeats no other old messages."""
-
-    _session: Session
 
     def __init__(
         self, stage: Stage, scene: StageScript, way: Way = Way.AS_WRITTEN, copies: Collection[Copy] | None = None
     ) -> None:
+        self._world = _CurrentWorld()
         self._summaries = MessageSummaries()
         self.messages = LateMessages(self._world, self._summaries, copies)
         self._stage = stage
@@ -97,11 +108,8 @@ class ScriptAttempt:
     def _is_hidden(self, event: RequiredEvent) -> bool:
         return event.messages is not None and bool(event.messages.type_name and self._summaries.inferred)
 
-    def _world(self) -> World:
-        return self._session.world(self._session.main)
-
     def _observe(self, session: Session, _: str = "") -> None:
-        self._session, checks = session, session.checks(session.main)
+        self._world.session, checks = session, session.checks(session.main)
         for finding in checks.findings:
             if finding.property in self._stage.judges:
                 raise FoundError(session, finding)
@@ -149,7 +157,7 @@ class ScriptAttempt:
 
     def _begin_line(self, line: int) -> Iterator[Action]:
         self._line = line
-        self._observe(self._session)
+        self._observe(self._world.session)
         command = self._scene.messages.get(line)
         if command == "release":
             held = [self._summaries[flight.message] for flight in self.messages.flights]

@@ -11,7 +11,7 @@ from tests.browser.lab import Lab
 class FastReader(Reader):
     """A reader who plays each action at a speed, whichever the step has set. A page draws less often at a high one."""
 
-    def __init__(self, page: Page, speed: int = 20) -> None:
+    def __init__(self, page: Page, speed: int = 5) -> None:
         super().__init__(page)
         self._speed = speed
 
@@ -32,13 +32,12 @@ def open_step(lab: Lab, address: str, step: str, number: int) -> Lab:
     return lab
 
 
-def read_on(lab: Lab, *, steps: int = 0, twice: bool = False, speed: int = 20) -> int:
+def read_on(lab: Lab, *, steps: int = 0, twice: bool = False) -> int:
     """Play a scenario from the current step to its end, or for `steps` steps, and return the number of steps played.
 
-    With `twice`, press each action's button a second time to replay it. Lower the `speed` for a test of what is shown
-    while an action plays.
+    With `twice`, press each action's button a second time to replay it.
     """
-    reader, read = FastReader(lab.page, speed), 1
+    reader, read = FastReader(lab.page), 1
     while True:
         wanted = reader.next_input()
         if wanted == "end" or (wanted == "next" and read == steps):

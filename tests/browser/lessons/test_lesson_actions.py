@@ -254,7 +254,6 @@ def test_the_next_action_removes_the_notice_of_a_refusal(page: Page, server: Ser
 def test_playing_after_restarting_a_step_forks_a_branch(page: Page, server: Server) -> None:
     lab = Lab(page).open(server.url + WRITE_IT)
     for action in ("Make S1 the leader", "Crash it"):
-        lab.play_at(5)
         lab.lesson.locator(".act.next", has_text=action).click()
         lab.lesson.get_by_role("button", name=f"Done: {action}").wait_for()
     lab.server("S2").click()
@@ -297,13 +296,11 @@ def test_a_reload_continues_with_the_next_action(page: Page, server: Server) -> 
     read_on(lab, steps=2)
     lab.lesson.get_by_role("button", name="Next").click()
     lab.lesson.get_by_role("button", name="Add a second server").click()
-    lab.play_at(20)
     third = lab.lesson.locator(".act.next", has_text="Add a third server")
     expect(third).to_be_visible()
     page.reload()
     lab.ready()
     expect(lab.lesson.get_by_role("button", name="Done: Add a second server")).to_be_visible()
-    lab.play_at(20)
     third.click()
     expect(lab.lesson.locator(".btn.next.ready")).to_be_visible()
     page.reload()
@@ -382,7 +379,6 @@ def test_on_a_phone_a_step_with_many_views_is_read_from_its_start(
 def test_a_play_only_action_stays_done_after_a_reload(page: Page, server: Server) -> None:
     lab = Lab(page).open(f"{server.url}/lab?lesson=raft-in-practice&scenario=from-three-to-five")
     for name in ("Make S1 the leader", "Add S4 and S5", "Let C-old,new commit"):
-        lab.play_at(20)
         lab.lesson.locator(".act.next", has_text=name).click()
     following = lab.lesson.locator(".act.next", has_text="Finish the change")
     expect(following).to_be_visible()
@@ -402,7 +398,7 @@ def test_a_paused_action_can_be_resumed_from_the_past(page: Page, server: Server
     page.keyboard.press("Home")
     following = lab.lesson.locator(".act.next")
     expect(following).to_have_text("Go on: see what follows")
-    lab.play_at(5)
+    page.keyboard.press("0")
     lab.lesson.get_by_role("button", name="Go on", exact=True).click()
     expect(lab.lesson.get_by_role("button", name="Done: Elect S1")).to_be_visible()
     expect(following).to_contain_text("Cut S3 off")

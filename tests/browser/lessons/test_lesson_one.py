@@ -60,7 +60,7 @@ def test_nobody_votes_where_a_person_names_the_leader(new_context, server, scena
     page = new_context(1280, 720, reduced_motion="reduce").new_page()
     lab = Lab(page).open(f"{server.url}{LESSON}{scenario}")
     page.evaluate(COLLECT_VOTES)
-    read_on(lab, steps=steps, speed=5)
+    read_on(lab, steps=steps)
     assert page.evaluate("[...window.votes]") == []
     if scenario == "the-november-storm":
         # Both leaders were appointed, although Why needs only one of them to explain the harm.

@@ -116,5 +116,4 @@ def test_a_refusal_leaves_its_remedy_free_and_going_on_stops_by_itself(new_conte
 
     lab.lesson.locator(".move-controls").get_by_role("button", name="Go on").click()
     expect(notice).to_have_count(0)
-    lab.play_at(20)
     lab.expect_paused()

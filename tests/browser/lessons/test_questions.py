@@ -288,15 +288,14 @@ def test_trying_another_design_resets_the_actions_after_the_verdict(page: Page, 
     lab.lesson.get_by_role("radio", name="PreVote").check()
     button(name="Choose this design").click()
     for action in ("Cut the leader off here", "Go on: see what follows", "Switch the rules off, and reconnect it"):
-        lab.play_at(20)
         lab.lesson.locator(".act.next", has_text=action).click()
-    button(name=f"Done: {action}").wait_for()
+    # Completed actions may be collapsed into one line.
+    button(name=f"Done: {action}", include_hidden=True).wait_for(state="attached")
     lab.lesson.get_by_text("The next step begins with a question").wait_for()
     button(name="Try another design").click()
     lab.lesson.get_by_role("radio", name="CheckQuorum").check()
     button(name="Choose this design").click()
     button(name="Cut the leader off here", exact=True).click()
-    lab.play_at(20)
     expect(lab.lesson.get_by_text("You were right")).to_be_visible()
     button(name="Go on", exact=True).click()
     expect(lab.next_action).to_contain_text("Switch the rules off")

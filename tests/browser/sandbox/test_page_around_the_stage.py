@@ -144,7 +144,7 @@ def test_a_screen_reader_hears_the_lesson_and_the_headline_but_no_packets(page: 
     expect(spoken).to_contain_text("Give it a value to store.")
     read_on(lab, steps=1)
     expect(spoken).to_contain_text("The leader has written it to its log")
-    read_on(lab, steps=4, speed=5)
+    read_on(lab, steps=4)
     page.wait_for_function("() => spoken.some((says) => /S[23] won the election for term 2/.test(says))")
     assert not [says for says in page.evaluate("spoken") if re.search("AppendEntries|RequestVote", says)]
 

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 from app.common.wire.server import Error
+from app.lab.live.counterexample_search import CounterexampleSearch
 from app.learning.explain.rulebook import generic_question, rulebook
 from app.learning.explain.sheet import sheet_document
 from raft_core.rules import RAFT
@@ -74,8 +75,11 @@ def test_search_is_deterministic_for_a_seed(serve: Serve) -> None:
 
 
 @pytest.mark.slow
-def test_search_can_be_cancelled_and_restarted(serve: Serve) -> None:
+def test_search_can_be_cancelled_and_restarted(serve: Serve, monkeypatch: pytest.MonkeyPatch) -> None:
     served = serve()
+    # Otherwise the search could end before the test has cancelled it.
+    is_enough = CounterexampleSearch._is_enough
+    monkeypatch.setattr(CounterexampleSearch, "_is_enough", lambda _: False)
     line = served.join(served.open_room(script=CLASSROOM))
     line.send(type="find_break", request=1, variant="refuses_repeated_request")
     line.until("search", lambda frame: frame["schedules"] > 0)
@@ -83,6 +87,7 @@ def test_search_can_be_cancelled_and_restarted(serve: Serve) -> None:
     assert line.until("error", lambda frame: frame["request"] == 2)["code"] == "searching"
     line.send(type="cancel_search")
     assert line.until("search", ends)["state"] == "cancelled"
+    monkeypatch.setattr(CounterexampleSearch, "_is_enough", is_enough)
     assert find(line, "forgets_vote")["state"] == "found"
 
 

@@ -48,6 +48,8 @@ SHARED_LIMITS = {"ORBITAL_MAX_CLASSES": "10000", "ORBITAL_MAX_OPENINGS": "10000"
 
 tests/app has the tests of these limits.
 """
+SERVER_IS_GONE = re.compile(r"ERR_CONNECTION_(REFUSED|RESET)|ERR_EMPTY_RESPONSE|Failed to fetch")
+"""The errors of a page that is still loading when its test's server stops."""
 HERE = Path(__file__).parent
 NO_PAINTING = HERE / "no_painting.js"
 LAZY_CHAPTERS = HERE / "lazy_chapters.js"
@@ -259,12 +261,12 @@ class Watch:
     def look_at(self, page: Page) -> None:
         """Record a page's errors and requests."""
         page.on("console", lambda said: self._logged(said.text) if said.type in ("error", "warning") else None)
-        page.on("pageerror", lambda error: self.errors.append(str(error)))
+        page.on("pageerror", lambda error: self._logged(str(error)))
         page.on("request", lambda request: self._asked(request.url))
         page.on("websocket", lambda line: self._asked(line.url))
 
     def _logged(self, text: str) -> None:
-        if not (self.is_ending and "ERR_CONNECTION_REFUSED" in text):
+        if not (self.is_ending and SERVER_IS_GONE.search(text)):
             self.errors.append(text)
 
     def _asked(self, url: str) -> None:

@@ -197,5 +197,5 @@ class HomeCluster {
   }
 }
 
-const response = await fetch(at("/api/home-cluster"));
-if (response.ok) new HomeCluster(await response.json());
+const response = await fetch(at("/api/home-cluster")).catch(() => null);
+if (response?.ok) new HomeCluster(await response.json());

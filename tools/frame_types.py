@@ -51,9 +51,9 @@ from app.common.wire.events import EVENT_MODELS
 from app.common.wire.fields import Shape
 from app.common.wire.schema import frame_type
 from app.learning.lessons.unexpected import HARMLESS_VERBS
+from raft_core.analysis.status import model as status
+from raft_core.analysis.status.severity import UNSAFE_PROPERTIES
 from raft_core.settings import DEFAULTS, SETTINGS, TIMINGS
-from raft_core.status import model as status
-from raft_core.status.severity import UNSAFE_PROPERTIES
 from tools.environment import ROOT
 
 FOLDER: Final = ROOT / "static" / "js" / "generated"

@@ -102,11 +102,11 @@ def _answer(name: str, outcome: Outcome, args: argparse.Namespace) -> bool:
 def _print_explanation(outcome: Outcome, position: int) -> None:
     """Print why an event happened."""
     from app.learning.explain.why import account
-    from raft_core.causes.alternative import describe_with_raft
-    from raft_core.causes.answer import find_answers
-    from raft_core.causes.model import Subject
-    from raft_core.causes.run import Run
-    from raft_core.causes.work import finish
+    from raft_core.analysis.reruns.run import Run
+    from raft_core.analysis.reruns.work import finish
+    from raft_core.analysis.why.alternative import describe_with_raft
+    from raft_core.analysis.why.answer import find_answers
+    from raft_core.analysis.why.model import Subject
     from raft_core.script.telling import clock
 
     session, branch = outcome.session, outcome.branch

@@ -1,13 +1,13 @@
 """The output of `orbital-raft run --timing`: one line for each band of an action's moments."""
 
 from app.cli.files import print_error
-from raft_core.causes.run import Run
-from raft_core.causes.work import finish
+from raft_core.analysis.reruns.run import Run
+from raft_core.analysis.reruns.work import finish
+from raft_core.analysis.sweep.row import BandRow
+from raft_core.analysis.sweep.subjects import list_subjects
+from raft_core.analysis.sweep.sweep import Sweep, find_gesture, list_gestures
 from raft_core.script import Outcome
 from raft_core.script.telling import clock
-from raft_core.timing.row import BandRow
-from raft_core.timing.subjects import list_subjects
-from raft_core.timing.sweep import Sweep, find_gesture, list_gestures
 
 
 def print_sweep(name: str, outcome: Outcome, position: int, chosen: int | None) -> bool:

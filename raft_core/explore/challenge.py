@@ -6,8 +6,8 @@ from functools import cache
 from pathlib import Path
 from typing import Final
 
-from raft_core.causes.departures import find_departures
-from raft_core.causes.run import Run
+from raft_core.analysis.reruns.run import Run
+from raft_core.analysis.why.departures import find_departures
 from raft_core.explore.client_harm import HARMS
 from raft_core.explore.demonstration import START
 from raft_core.script.directive import Action, Directive, RunFor, RunUntil, Script, Settle

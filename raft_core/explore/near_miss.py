@@ -3,13 +3,13 @@
 from dataclasses import dataclass
 from typing import Final
 
-from raft_core.causes.run import Run
-from raft_core.causes.work import Work
+from raft_core.analysis.reruns.run import Run
+from raft_core.analysis.reruns.work import Work
+from raft_core.analysis.sweep.subjects import list_subjects
+from raft_core.analysis.sweep.sweep import Sweep, list_gestures
 from raft_core.explore.success import find_success
 from raft_core.sim import intervention as actions
 from raft_core.sim.timeline import Recorded
-from raft_core.timing.subjects import list_subjects
-from raft_core.timing.sweep import Sweep, list_gestures
 
 FAULTS: Final = (actions.Crash, actions.Pause, actions.CutLink, actions.Isolate, actions.Partition)
 

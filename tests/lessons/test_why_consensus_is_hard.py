@@ -11,7 +11,7 @@ import pytest
 from app.learning.lesson_tools.trial import do_nothing, solve
 from app.learning.lessons.conditions import operand
 from app.learning.lessons.lab_moves import plan_lab_moves
-from raft_core.diagnosis.valence import Valence
+from raft_core.analysis.stalls.valence import Valence
 from raft_core.script import View, parse_predicate
 from tests.catalogue import built_in_lessons
 from tests.lessons.samples import Room

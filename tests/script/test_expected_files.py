@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from raft_core.diagnosis.texts import Stalls
+from raft_core.analysis.stalls.texts import Stalls
 from raft_core.phrase import Phrase, listed
 from tests.transcripts import Transcript, compare
 

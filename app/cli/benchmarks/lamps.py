@@ -8,7 +8,7 @@ from typing import Final
 
 from app.lab.live.lamps import lamps_field
 from app.learning.lessons.lab_moves import plan_lab_moves
-from raft_core.diagnosis.valence import Valence
+from raft_core.analysis.stalls.valence import Valence
 from raft_core.script import View, parse
 from raft_core.session import Session
 

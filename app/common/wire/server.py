@@ -12,8 +12,8 @@ from app.common.wire.fields import OPTIONAL, Shape
 from app.common.wire.state import Document, Said, State
 from app.common.wire.step import Committed, Lamps, Step
 from raft_core import ENGINE_VERSION
+from raft_core.analysis.status.model import Status
 from raft_core.sim.scenario import EDITION
-from raft_core.status.model import Status
 
 
 class ServerFrame(BaseModel):

@@ -37,8 +37,8 @@ from app.common.wire.state import (
     Votes,
     WaitingReply,
 )
+from raft_core.analysis.status.model import Availability, Leadership, RunHarm, Trouble, WrongAnswer
 from raft_core.event import Event as EngineEvent
-from raft_core.status.model import Availability, Leadership, RunHarm, Trouble, WrongAnswer
 
 
 class Cause(Document):

@@ -20,10 +20,10 @@ from app.lab.live.directives import run_directive
 from app.lab.live.room import Room
 from app.lab.live.stream import Stream
 from app.learning.explain.causes import awaits_answer, subject_of, words_for
-from raft_core.causes.alternative import Alternative, Counterfactual, find_last_repeated, play_alternative
-from raft_core.causes.model import WhyAnswer
-from raft_core.causes.run import Run
-from raft_core.causes.work import Work
+from raft_core.analysis.reruns.run import Run
+from raft_core.analysis.reruns.work import Work
+from raft_core.analysis.why.alternative import Alternative, Counterfactual, find_last_repeated, play_alternative
+from raft_core.analysis.why.model import WhyAnswer
 from raft_core.phrase import Phrase
 from raft_core.script import Settle
 from raft_core.sim.timeline import Branch

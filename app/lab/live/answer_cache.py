@@ -7,8 +7,7 @@ from time import monotonic
 from typing import Final, cast
 
 from app.lab.live.recording import GiveWay
-from raft_core.causes.model import Harm, WhyAnswer
-from raft_core.causes.work import Work
+from raft_core.analysis.reruns.work import Work
 
 MAX_RESULTS: Final = 16
 
@@ -20,7 +19,7 @@ class AnswerCache:
         self._give_way, self._slice_s = give_way, slice_s
         self._results: OrderedDict[Hashable, object] = OrderedDict()
         self._lock = asyncio.Lock()
-        self.harms: dict[str, dict[Harm, WhyAnswer]] = defaultdict(dict)
+        self.harms: dict[str, dict[Hashable, object]] = defaultdict(dict)
         self.kept: dict[Hashable, str] = {}
 
     async def get[T](self, key: Hashable, work: Work[T]) -> T:

@@ -6,10 +6,10 @@ from app.common.languages import Words
 from app.common.wire.server import CauseAnswer
 from app.lab.live.room import Room
 from app.learning.explain.causes import answer_documents, awaits_answer, withholds_answers
-from raft_core.causes.answer import MAX_QUESTIONS, find_answers
-from raft_core.causes.effects import MAX_STEPS, explain_effects
-from raft_core.causes.model import Subject, WhyAnswer
-from raft_core.causes.run import Run
+from raft_core.analysis.reruns.run import Run
+from raft_core.analysis.why.answer import MAX_QUESTIONS, find_answers
+from raft_core.analysis.why.effects import MAX_STEPS, explain_effects
+from raft_core.analysis.why.model import Subject, WhyAnswer
 from raft_core.ids import server_name
 from raft_core.sim.timeline import Branch
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 from math import inf
 from typing import Final, NamedTuple
 
-from raft_core.diagnosis.reach import reaches_quorum
+from raft_core.analysis.facts.reach import reaches_quorum
 from raft_core.event import BecameLeader, CommitAdvanced, EntriesTruncated, RoleChanged
 from raft_core.ids import ServerId
 from raft_core.log import NOOP

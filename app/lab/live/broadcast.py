@@ -17,12 +17,12 @@ from app.lab.live.commits import Commits, committed_document
 from app.lab.live.disks import with_disks
 from app.lab.live.lamps import lamps_field
 from app.lab.live.stream import Stream
+from raft_core.analysis.status.history import StatusHistory
 from raft_core.check import Checks
 from raft_core.session import Session
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 from raft_core.sim.world import World
-from raft_core.status.history import StatusHistory
 from raft_core.trace.document import state_document
 
 KEPT_KEYFRAMES: Final = 8

@@ -11,13 +11,13 @@ from app.common.wire.server import GoalVerdict, NearMiss
 from app.lab.live.answers import is_withheld, run_of
 from app.lab.live.room import Room
 from app.lab.live.timing import BUDGET_S
-from raft_core.causes.run import Run
+from raft_core.analysis.reruns.run import Run
+from raft_core.analysis.sweep.outcomes import is_settled
 from raft_core.explore.demonstration import list_scripts
 from raft_core.explore.near_miss import find_near_miss
 from raft_core.explore.success import find_success
 from raft_core.role import NEVER
 from raft_core.sim.timeline import Branch
-from raft_core.timing.outcomes import is_settled
 
 MAX_WAIT_TIMEOUTS: Final = 2
 """The number of election timeouts after the last action at which an attempt is over, even if it hasn't settled."""

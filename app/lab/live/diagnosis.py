@@ -5,9 +5,9 @@ from app.common.languages import Words
 from app.common.wire import diagnosis as wire
 from app.common.wire.server import Diagnosis
 from app.lab.live.room import Room
-from raft_core.diagnosis.answer import collect_evidence, diagnose_case
-from raft_core.diagnosis.chances import Chance
-from raft_core.diagnosis.exchange import RequestRound
+from raft_core.analysis.stalls.answer import collect_evidence, diagnose_case
+from raft_core.analysis.stalls.chances import Chance
+from raft_core.analysis.stalls.exchange import RequestRound
 from raft_core.ids import server_name
 from raft_core.phrase import Text, Texts
 from raft_core.sim.timeline import Branch

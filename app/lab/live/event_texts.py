@@ -10,6 +10,7 @@ from functools import cache
 from typing import Final
 
 from app.learning.explain.sentences import DETAILED, event_detail, event_text
+from raft_core.analysis.status.model import WrongAnswer
 from raft_core.descriptions.steps import LINKS, links_sentence
 from raft_core.descriptions.table import TABLE
 from raft_core.descriptions.values import FOUND
@@ -17,7 +18,6 @@ from raft_core.event import Event
 from raft_core.phrase import Text, value_document
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
-from raft_core.status.model import WrongAnswer
 from raft_core.trace.events import step_document
 from raft_core.trace.parts import Document
 

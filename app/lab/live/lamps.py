@@ -2,8 +2,8 @@
 
 from typing import Final
 
+from raft_core.analysis.stalls.valence import Valence
 from raft_core.check import Checks
-from raft_core.diagnosis.valence import Valence
 from raft_core.ids import server_name
 from raft_core.sim.world import World
 from raft_core.trace.document import name_or_none

@@ -53,6 +53,8 @@ from app.learning.lessons import Scenario as LessonScenario
 from app.learning.lessons.marks import LEARNER
 from app.learning.lessons.model import InTurns
 from raft_core import ENGINE_VERSION
+from raft_core.analysis.status.model import is_reported_stale
+from raft_core.analysis.status.severity import is_unsafe
 from raft_core.event import ClientCompleted
 from raft_core.role import NEVER
 from raft_core.script import format_scenario
@@ -60,8 +62,6 @@ from raft_core.session import Session
 from raft_core.sim.scenario import Scenario
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
-from raft_core.status.model import is_reported_stale
-from raft_core.status.severity import is_unsafe
 from raft_core.trace.record import Extras, Header
 
 SLICE_S: Final = 0.004

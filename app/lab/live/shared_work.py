@@ -8,7 +8,7 @@ from time import monotonic
 from typing import Any, Final, cast
 
 from app.lab.live.turns import wait_for_turn
-from raft_core.causes.work import Work
+from raft_core.analysis.reruns.work import Work
 
 IDLE_S: Final = 60.0
 

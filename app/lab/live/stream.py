@@ -17,13 +17,13 @@ from app.lab.live.commits import Commits
 from app.lab.live.disks import with_disk_changes
 from app.lab.live.event_texts import described_step
 from app.lab.live.lamps import lamps_field
+from raft_core.analysis.status.history import StatusHistory
 from raft_core.check import Finding
 from raft_core.metrics import reading_document
 from raft_core.role import NEVER
 from raft_core.session import Session
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
-from raft_core.status.history import StatusHistory
 from raft_core.trace.delta import DeltaWriter
 from raft_core.trace.parts import Document
 

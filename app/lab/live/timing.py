@@ -19,15 +19,15 @@ from app.lab.live.room import SLICE_S, Room
 from app.lab.live.shared_work import SharedWork, WorkCache
 from app.learning.explain.causes import may_move_action
 from app.learning.explain.client_words import ClientWords
-from raft_core.causes.run import Run
-from raft_core.causes.work import Work
+from raft_core.analysis.reruns.moved_run import MovedRun
+from raft_core.analysis.reruns.run import Run
+from raft_core.analysis.reruns.work import Work
+from raft_core.analysis.sweep.row import Band, BandRow
+from raft_core.analysis.sweep.subjects import SweepSubject, choose_subject, list_subjects
+from raft_core.analysis.sweep.sweep import Sweep, find_gesture
+from raft_core.analysis.sweep.texts import Sweeps
 from raft_core.phrase import Phrase
 from raft_core.sim.timeline import Branch, Recorded
-from raft_core.timing.moved_run import MovedRun
-from raft_core.timing.row import Band, BandRow
-from raft_core.timing.subjects import SweepSubject, choose_subject, list_subjects
-from raft_core.timing.sweep import Sweep, find_gesture
-from raft_core.timing.texts import Sweeps
 
 BUDGET_S: Final = 0.1
 """The time for which one request fills a sweep. The viewer's other frames wait that long."""

@@ -23,6 +23,7 @@ from app.lab.offline.render import Progress
 from app.lab.offline.service_log import page_of_service
 from app.learning.explain.sentences import headline
 from raft_core import ENGINE_VERSION
+from raft_core.analysis.status.history import StatusHistory
 from raft_core.check import Checks
 from raft_core.check.finding import named_entries
 from raft_core.ids import MAX_SERVERS, SERVER_NAMES, SIMULATED
@@ -37,7 +38,6 @@ from raft_core.observe.services.cluster import ServiceLog
 from raft_core.observe.stuck import why_stuck
 from raft_core.sim.step import START
 from raft_core.sim.timeline import MAIN
-from raft_core.status.history import StatusHistory
 from raft_core.trace.delta import DeltaWriter
 from raft_core.trace.document import state_document
 

@@ -13,10 +13,10 @@ import orjson
 from app.common.languages import ENGLISH, Words
 from app.learning.explain.sentences import cause_sentence, headline
 from app.learning.explain.why import StepAccount, account, led_by, sole_actor
+from raft_core.analysis.status.model import WrongAnswer
 from raft_core.explain import Verdict
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
-from raft_core.status.model import WrongAnswer
 
 Row = dict[str, Any]
 Listen = Callable[[], list[Verdict]]

@@ -17,8 +17,8 @@ from app.lab.offline.reasons import Reasons
 from app.lab.offline.recording import BranchRecording, Difference, Recording
 from app.learning.lessons.document import lesson_document
 from raft_core import ENGINE_VERSION
-from raft_core.causes.model import Subject
-from raft_core.causes.run import Run
+from raft_core.analysis.reruns.run import Run
+from raft_core.analysis.why.model import Subject
 from raft_core.script import format_scenario
 from raft_core.session import Session
 from raft_core.sim.step import Step

@@ -17,10 +17,10 @@ from app.learning.lesson_tools.trial import LessonTrial, solve
 from app.learning.lessons.document import figures_document, lesson_document, question_document
 from app.learning.lessons.model import Lesson, Scenario
 from app.learning.lessons.questions.repair import Repair
-from raft_core.causes.harms import find_harm_at, find_latest_harm
-from raft_core.causes.run import Run
+from raft_core.analysis.reruns.run import Run
+from raft_core.analysis.status.severity import is_unsafe
+from raft_core.analysis.why.harms import find_harm_at, find_latest_harm
 from raft_core.explore.harm import find_deciders
-from raft_core.status.severity import is_unsafe
 
 
 @dataclass(slots=True, frozen=True)

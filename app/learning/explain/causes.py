@@ -1,4 +1,4 @@
-"""The answers of `raft_core.causes` as parts of a Why frame."""
+"""The answers of `raft_core.analysis.why` as parts of a Why frame."""
 
 from __future__ import annotations
 
@@ -8,12 +8,12 @@ from app.common.wire.server import CauseAnswer, CauseMoment, DecidingStep
 from app.learning.explain.client_words import ClientWords
 from app.learning.explain.why import account
 from app.learning.lessons import Progress
-from raft_core.causes.alternative import is_own_request
-from raft_core.causes.effect_texts import Effects
-from raft_core.causes.harm_texts import Causes
-from raft_core.causes.model import CausalMoment, Subject, WhyAnswer
-from raft_core.causes.run import Run
-from raft_core.causes.work import Work
+from raft_core.analysis.reruns.run import Run
+from raft_core.analysis.reruns.work import Work
+from raft_core.analysis.why.alternative import is_own_request
+from raft_core.analysis.why.effect_texts import Effects
+from raft_core.analysis.why.harm_texts import Causes
+from raft_core.analysis.why.model import CausalMoment, Subject, WhyAnswer
 from raft_core.ids import NOBODY, server_name, server_number
 from raft_core.sim.world import World
 

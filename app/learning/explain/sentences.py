@@ -6,7 +6,8 @@ from collections.abc import Sequence
 from typing import Final
 
 from raft_core import event as happened
-from raft_core.causes.moments import describe_action, describe_links, describe_rule_change
+from raft_core.analysis.status.model import WrongAnswer, is_reported_stale
+from raft_core.analysis.why.moments import describe_action, describe_links, describe_rule_change
 from raft_core.descriptions.steps import main_event
 from raft_core.descriptions.table import TABLE, filled, text_for
 from raft_core.descriptions.texts import Details, Events
@@ -17,7 +18,6 @@ from raft_core.messages import AppendEntries, InstallSnapshot, Message
 from raft_core.phrase import Phrase, Text, Texts
 from raft_core.sim.step import AFTER_REMOVAL, BY_CLIENT, BY_INTERVENTION, BY_TIMER, BY_WRITE, START, Step
 from raft_core.sim.world import World
-from raft_core.status.model import WrongAnswer, is_reported_stale
 
 
 class Steps(Texts):

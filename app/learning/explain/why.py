@@ -15,6 +15,7 @@ from app.learning.explain.client_words import ClientWords
 from app.learning.explain.deciding import Reason, reason
 from app.learning.explain.rulebook import source_words
 from app.learning.explain.sentences import Steps, about, cause_sentence, client_note, headline
+from raft_core.analysis.status.model import WrongAnswer
 from raft_core.descriptions.texts import Events
 from raft_core.descriptions.values import opening
 from raft_core.event import MessageDelivered, ServerRestarted
@@ -30,7 +31,6 @@ from raft_core.sim.server import FULL, Server
 from raft_core.sim.step import BY_INTERVENTION, BY_WRITE, CAUSE_KINDS, Step
 from raft_core.sim.timeline import Branch
 from raft_core.sim.world import World
-from raft_core.status.model import WrongAnswer
 
 MAX_CHAIN_LENGTH: Final = 40
 

@@ -9,7 +9,7 @@ import re
 from typing import Final
 
 from app.learning.lessons.designing import Plan
-from raft_core.diagnosis.valence import Valence
+from raft_core.analysis.stalls.valence import Valence
 from raft_core.ids import NOBODY, server_number
 from raft_core.script import View
 from raft_core.script.predicate.names import count_delivered

@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from itertools import combinations
 from typing import Final, Generic, TypeAlias, TypeVar
 
+from raft_core.analysis.stalls.damage import find_lost_writes
+from raft_core.analysis.stalls.valence import Valence
 from raft_core.check import PROPERTIES
-from raft_core.diagnosis.harm import find_lost_writes
-from raft_core.diagnosis.valence import Valence
 from raft_core.ids import NOBODY, SERVER_NAMES, SIMULATED, ServerId, server_number
 from raft_core.machine import Command, Result
 from raft_core.metrics import CLUSTER_METRICS, SERVER_METRICS

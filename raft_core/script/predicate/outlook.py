@@ -3,8 +3,8 @@
 from collections.abc import Callable, Iterator, Mapping
 from typing import Final
 
-from raft_core.diagnosis.graded import try_stuck_while_idle
-from raft_core.diagnosis.trial import try_stalled
+from raft_core.analysis.stalls.graded import try_stuck_while_idle
+from raft_core.analysis.stalls.trial import try_stalled
 from raft_core.role import NEVER
 from raft_core.script.predicate.view import View
 from raft_core.sim.world import World

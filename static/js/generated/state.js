@@ -1,4 +1,4 @@
-// Generated from wire.state, wire.metrics, wire.step, raft_core.status.model by `make frame-types`. Do not edit.
+// Generated from wire.state, wire.metrics, wire.step, raft_core.analysis.status.model by `make frame-types`. Do not edit.
 
 /** @typedef {"follower"|"pre_candidate"|"candidate"|"leader"} Role */
 

@@ -13,7 +13,7 @@ import { statusOf } from "../raft/status.js";
 import { fetchDemonstration } from "../room/session.js";
 import { isFreePlay } from "../state/view_model.js";
 
-/** As in `raft_core/causes/harms.py`, a request has waited long after this many of the longest election timeouts. */
+/** As in `raft_core/analysis/why/harms.py`, a request has waited long after this many of the longest election timeouts. */
 const LONG_WAIT_TIMEOUTS = 3;
 /** The goals that no finding and no wrong answer announces. */
 const SILENT_GOALS = ["no_harm", "lost_leader"];

@@ -1,4 +1,4 @@
-// The engine's verdicts on a state (`raft_core/status`). The browser draws and words them, and reaches none of its own.
+// The engine's verdicts on a state (`raft_core/analysis/status`). The browser draws and words them, and reaches none of its own.
 
 /** @import { Operation, State, Status } from "../generated/state.js" */
 

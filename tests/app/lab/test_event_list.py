@@ -8,8 +8,8 @@ import pytest
 from app.learning.explain.why import account
 from raft_core.event import BecameLeader, ElectionStarted
 from raft_core.ids import server_number
+from tests.analysis.why.random_runs import random_script
 from tests.app.telling import PROGRAM, broadcast_of, told_of_frames
-from tests.causes.random_runs import random_script
 
 LED = "cluster S1 S2 S3 S4 S5 seed=1 timing=classroom; timeout S1; run 3s; "
 EVERY_ACTION = """client c1 put x 1; duplicate S1>S2; delay S1>S3 1s; drop S1>S4; run 3s; client c1 append x 2; run 2s

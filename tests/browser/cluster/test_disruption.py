@@ -2,8 +2,8 @@
 
 from playwright.sync_api import expect
 
+from tests.analysis.stalls.clusters import THREE
 from tests.browser.lab import Lab
-from tests.diagnosis.clusters import THREE
 
 COLOURS = "(bars) => bars.map((bar) => getComputedStyle(bar).backgroundColor)"
 

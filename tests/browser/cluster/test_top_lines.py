@@ -5,10 +5,10 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+from tests.analysis.stalls.clusters import STALLS
 from tests.browser.lab import Lab
 from tests.browser.legibility import illegible_at_rest
 from tests.browser.stage import Stage
-from tests.diagnosis.clusters import STALLS
 
 LED = "cluster S1 S2 S3 S4 S5 seed=1\ntimeout S1; run 100ms\n"
 IS_CLEAR_OF_HEADLINE = """(toast) => {

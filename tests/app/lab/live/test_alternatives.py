@@ -9,7 +9,7 @@ from app.lab.live.answer_cache import AnswerCache
 from app.lab.live.answers import list_answers
 from app.learning.explain.causes import awaits_answer
 from app.storage import MemoryJournal
-from raft_core.causes.model import Subject
+from raft_core.analysis.why.model import Subject
 from tests.app import persistence
 from tests.app.round_player import Player, story
 from tests.app.watching import ask

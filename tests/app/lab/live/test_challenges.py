@@ -12,7 +12,7 @@ import pytest
 from app.common.errors import RequestError
 from app.learning.explain.ideas import IDEAS
 from app.learning.explain.sheet import challenge_document
-from raft_core.diagnosis.reach import leaders_of
+from raft_core.analysis.facts.reach import leaders_of
 from raft_core.explore.challenge import derive_challenge
 from raft_core.explore.client_harm import HARMS
 from raft_core.explore.demonstration import list_scripts

@@ -4,16 +4,16 @@ from itertools import count, islice
 
 import pytest
 
-from raft_core.causes.answer import find_answers
-from raft_core.causes.model import Harm, Subject
-from raft_core.causes.run import Run
-from raft_core.causes.work import finish
+from raft_core.analysis.reruns.run import Run
+from raft_core.analysis.reruns.work import finish
+from raft_core.analysis.why.answer import find_answers
+from raft_core.analysis.why.model import Harm, Subject
 from raft_core.explore.demonstration import list_scripts
 from raft_core.explore.success import find_success
 from raft_core.machine import in_short
+from tests.analysis.why.random_runs import broken_script
+from tests.analysis.why.stories import check_story
 from tests.app.telling import broadcast_of, told
-from tests.causes.random_runs import broken_script
-from tests.causes.stories import check_story
 
 SCRIPTS = list_scripts()
 ROWS = {

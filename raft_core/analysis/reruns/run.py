@@ -1,0 +1,45 @@
+"""The run that a question is about."""
+
+from collections.abc import Hashable
+from dataclasses import dataclass, field
+
+from raft_core.analysis.status.history import StatusHistory
+from raft_core.check import Checks
+from raft_core.session import Session
+from raft_core.sim.step import Step
+from raft_core.sim.timeline import Branch
+from raft_core.sim.world import World
+
+
+@dataclass(slots=True, frozen=True)
+class Run:
+    """A branch with its status. `cache` has the results of analyses that later steps cannot change."""
+
+    session: Session
+    branch: Branch
+    status: StatusHistory
+    cache: dict[Hashable, object] = field(default_factory=dict)
+
+    @classmethod
+    def judge(cls, session: Session, branch: Branch) -> "Run":
+        """Compute the status of a branch that was played without it."""
+        world, checks = session.timeline.start, session.checks_at(branch, 0)
+        status = StatusHistory(world, checks)
+        while world.position < branch.last_position:
+            world, step = session.timeline.successor(branch, world)
+            checks.fold(world, step)
+            status.add(world, step, checks)
+        return cls(session, branch, status)
+
+    @property
+    def checks(self) -> Checks:
+        """The checkers at the end of the branch."""
+        return self.session.checks(self.branch)
+
+    def world(self, position: int | None = None) -> World:
+        """Return the world at a position, by default the last."""
+        return self.session.timeline.world(self.branch, self.branch.last_position if position is None else position)
+
+    def step(self, position: int) -> Step:
+        """Return the step that led to a position above 0."""
+        return self.session.timeline.successor(self.branch, self.world(position - 1))[1]

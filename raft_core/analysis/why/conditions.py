@@ -1,0 +1,88 @@
+"""The repetitions of a run with one thing changed, which show what a harm depends on."""
+
+from collections.abc import Collection
+from dataclasses import replace
+from itertools import chain
+from typing import Final
+
+from raft_core.analysis.facts.events import find_event
+from raft_core.analysis.reruns.other_run import OtherRun, list_gesture
+from raft_core.analysis.reruns.run import Run
+from raft_core.analysis.reruns.work import Work
+from raft_core.analysis.why.harms import has_recurred, remains
+from raft_core.analysis.why.model import Harm
+from raft_core.event import ClientInvoked
+
+MAX_RUN_LENGTHS: Final = 4
+MIN_STEPS: Final = 10_000
+"""An answer may simulate this many steps and that many times the run, so that its cost grows no faster than the run."""
+
+
+class Reruns:
+    """The repetitions for one answer about a run up to a position. They share a limit on their steps."""
+
+    def __init__(self, run: Run, position: int) -> None:
+        # The copy keeps the checkpoints that the forks need.
+        self.run = replace(run, session=run.session.copy())
+        self.records = [each for each in run.session.timeline.recorded(run.branch) if each.position <= position]
+        self._steps_left = MIN_STEPS + MAX_RUN_LENGTHS * position
+
+    def has_steps(self) -> bool:
+        """Return whether another repetition may start."""
+        return self._steps_left > 0
+
+    def prevents(self, harm: Harm, preparation: Work[OtherRun]) -> Work[bool]:
+        """Play another run, and return whether it avoids a harm."""
+        other = yield from preparation
+        steps = other.repeat(harm.position, self.run.world(harm.position).time_us)
+        # A violation may only have been delayed. A stall gets no extra time, in which it could end by itself.
+        for _ in steps if harm.is_stall else chain(steps, other.play_on(harm.command)):
+            self._steps_left -= 1
+            if has_recurred(harm, other):
+                return False
+            yield
+        return not remains(harm, other)
+
+    def judge_actions(self, harm: Harm) -> Work[dict[int, bool]]:
+        """Return whether a harm needs the action at each position, as far as the limit allows.
+
+        The latest actions are tried first, because they cost least. A gesture counts as its last action.
+        """
+        needed, spare, records = dict[int, bool](), list[int](), self.records[:]
+        while records and self.has_steps():
+            gesture = list_gesture(records)
+            del records[-len(gesture) :]
+            if gesture[-1].intervention is not None:
+                needed |= {each.position: False for each in gesture}
+                if (yield from self._is_needed(harm, position := gesture[-1].position)):
+                    needed[position] = True
+                else:
+                    spare.append(position)
+        # Some actions can replace each other, such as three writes of which any two make a log long enough.
+        if len(spare) > 1 and self.has_steps() and (yield from self._is_needed(harm, *spare)):
+            omitted = spare[:1]
+            for position in spare[1:]:
+                if not self.has_steps():
+                    break
+                if (yield from self._is_needed(harm, *omitted, position)):
+                    needed[position] = True
+                else:
+                    omitted.append(position)
+        return needed
+
+    def _is_needed(self, harm: Harm, *actions: int) -> Work[bool]:
+        invoked = (find_event(self.run.step(position), ClientInvoked) for position in actions)
+        request = harm.command and (harm.command.client_id, harm.command.serial_number)
+        is_own = (harm.finding is None or harm.is_confirmed_write) and any(
+            each and (each.client, each.serial) == request for each in invoked
+        )
+        return is_own or (yield from self.prevents(harm, OtherRun.without(self.run, *actions)))
+
+    def list_needed_rules(self, harm: Harm, known: Collection[str]) -> Work[list[str]]:
+        """Return the variants besides the `known` ones without which a harm does not happen."""
+        worlds = (self.run.world(position) for position in (0, *(each.position for each in self.records)))
+        needed = []
+        for name in dict.fromkeys(name for world in worlds for name in world.settings.variant if name not in known):
+            if self.has_steps() and (yield from self.prevents(harm, OtherRun.with_raft(self.run, 1, (name,)))):
+                needed.append(name)
+        return needed

@@ -1,5 +1,0 @@
-"""Whether a cluster makes progress, why it does not, and what would help.
-
-Read `answer` first. `reach`, `timing` and `trial` are the model of progress, which the predicates of scripts use too.
-`valence` says what a run that is played by hand can still decide.
-"""

@@ -58,7 +58,14 @@ def find_obstacles(
     found = [moment for at in (first, *stops) for moment in find_stop(history, source, at)]
     found += _find_losses(history, source, target, first, last)
     found += find_removal(history, source, target, last)
-    return list(dict.fromkeys(found)) or _find_delays(history, source, target, last, by_timers=by_timers)
+    return list(dict.fromkeys(found)) or find_delays(history, source, target, last, by_timers=by_timers)
+
+
+def find_setting(history: History, key: str, set_up: Phrase) -> CausalMoment:
+    """Return the action that gave a setting its last value, or else the set-up with its own sentence."""
+    value = getattr(history.world(history.position).settings, key)
+    at = history.find_action((SetSetting,), lambda world: getattr(world.settings, key) == value, history.position)
+    return action_at(history, at) if at else moment_at(history, 0, set_up, kind="setting")
 
 
 def find_stop(history: History, server: ServerId, position: int) -> list[CausalMoment]:
@@ -142,7 +149,7 @@ def find_missing_majority(history: History, server: ServerId, position: int) -> 
     configuration, reach = history.node(server, position).configuration, reach_of(world, server)
     absent = [one for one in world.members() if configuration.is_voter(one.id) and one.id not in reach]
     return list(
-        dict.fromkeys(moment for other in absent for moment in _find_separation(history, server, other, position))
+        dict.fromkeys(moment for other in absent for moment in find_separation(history, server, other, position))
     )
 
 
@@ -170,7 +177,7 @@ def find_unanswered(
     faults = {
         voter: _find_losses(history, server, voter, first, last)
         or _find_losses(history, voter, server, first, last)
-        or _find_delays(history, voter, server, last, by_timers=by_timers)
+        or find_delays(history, voter, server, last, by_timers=by_timers)
         for voter in voters
     }
     undisturbed = [server, *(voter for voter in voters if not faults[voter])]
@@ -199,7 +206,7 @@ def explain_loss(history: History, event: MessageDropped, position: int) -> list
     return [moment_at(history, 0, Moments.lossy(), source, target, kind="setting")]
 
 
-def _find_separation(history: History, server: ServerId, other: Server, position: int) -> list[CausalMoment]:
+def find_separation(history: History, server: ServerId, other: Server, position: int) -> list[CausalMoment]:
     """Return the first of the faults that keep two servers from exchanging messages."""
     faults = [
         *find_stop(history, other.id, position),
@@ -233,7 +240,7 @@ def _list_mishaps(
                 yield step.position, event
 
 
-def _find_delays(
+def find_delays(
     history: History, source: ServerId, target: ServerId, position: int, *, by_timers: bool
 ) -> list[CausalMoment]:
     """Return why messages that are not lost come too late: a stopped disk, a manual network, or unsuitable times."""
@@ -241,8 +248,7 @@ def _find_delays(
     if disk := find_stopped_disk(history, source, position):
         return disk
     if world.settings.network == "manual":
-        at = history.find_action((SetSetting,), lambda each: each.settings.network == "manual", position)
-        return [action_at(history, at) if at else moment_at(history, 0, Moments.held(), kind="setting")]
+        return [find_setting(history.until(position), "network", Moments.held())]
 
     def is_late(each: World) -> bool:
         timing = timing_of(each, [server for server in (source, target) if each.servers[server] is not None])

@@ -29,8 +29,8 @@ from raft_core.analysis.why.moments import (
     name_variants,
     victory_of,
 )
-from raft_core.analysis.why.requests import find_origin
 from raft_core.analysis.why.texts import Moments, Questions
+from raft_core.analysis.why.wait_answer import find_origin
 from raft_core.check import Finding
 from raft_core.check.texts import Found
 from raft_core.ids import ServerId, server_name, server_names, server_number

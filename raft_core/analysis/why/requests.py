@@ -1,21 +1,21 @@
 """The questions about a client's request."""
 
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
+from typing import Final
 
 from raft_core.analysis.facts.durations import format_time
 from raft_core.analysis.facts.events import find_event
-from raft_core.analysis.facts.reach import has_connected_majority, most_up_to_date
 from raft_core.analysis.why.commits import explain_commit, explain_uncommitted, find_commit
-from raft_core.analysis.why.counts import describe_quorum
-from raft_core.analysis.why.elections import find_transfer, trace_end, trace_victory
+from raft_core.analysis.why.elections import find_transfer, trace_end
 from raft_core.analysis.why.entries import find_entry, name_entry, trace_append, trace_overtaking, trace_unsafe
-from raft_core.analysis.why.faults import describe_missing_majority, find_missing_majority, find_unanswered
 from raft_core.analysis.why.history import History, leads
 from raft_core.analysis.why.model import CausalMoment, WhyAnswer
-from raft_core.analysis.why.moments import action_at, moment_at, victory_of
-from raft_core.analysis.why.servers import explain_stall
-from raft_core.analysis.why.texts import Answers, Moments, Questions
+from raft_core.analysis.why.moments import moment_at
+from raft_core.analysis.why.texts import Answers, Moments, Questions, Waits, join_sentences
+from raft_core.analysis.why.wait_answer import explain_wait, find_invocation, find_origin, trace_leadership, trace_wait
+from raft_core.analysis.why.waits import find_wait, find_wait_at
 from raft_core.descriptions.table import tell
 from raft_core.descriptions.texts import Events
 from raft_core.event import ClientCompleted, ClientInvoked, ClientRedirected, ClientRetried
@@ -24,6 +24,9 @@ from raft_core.machine import name_request
 from raft_core.phrase import Phrase
 from raft_core.role import Leader
 from raft_core.sim.client import Operation
+
+MAX_ATTEMPTS: Final = 40
+"""The number of a request's attempts that are added up. Each needs two worlds."""
 
 
 def find_request(history: History, client: str) -> tuple[str, int] | None:
@@ -48,17 +51,17 @@ def explain_request(history: History, client: str, serial: int) -> Iterator[WhyA
                 yield answer and replace(answer, decided_at=last)
     elif pending := history.world(last).clients[client].pending:
         operation = pending
-        says, moments = _trace_wait(history, operation, last)
+        says, moments = explain_wait(history, operation, find_wait(history.world(last), operation))
         waits = moment_at(history, last, Moments.still_waits(client), *filter(None, [operation.server]))
         yield WhyAnswer(Questions.waiting(name_request(operation.command)), says, [*moments, waits], operation)
     else:
         return
     yield _explain_write(history, operation, last)
-    yield _explain_duration(history, operation, last)
+    yield _explain_retries(history, operation, last) or _explain_duration(history, operation, last)
     if operation.to != NOBODY and operation.outcome in ("timeout", "refused"):
         says = Answers.one_target(server_name(operation.to))
         yield WhyAnswer(Questions.not_retried(client), says, [find_origin(history, operation)], operation)
-    for step in history.steps(_find_invocation(history, operation), last):
+    for step in history.steps(find_invocation(history, operation), last):
         if (retried := find_event(step, ClientRetried)) and retried.client == client:
             yield explain_retry(history.until(step.position), retried)
         if (redirected := find_event(step, ClientRedirected)) and redirected.client == client:
@@ -74,7 +77,7 @@ def explain_end(history: History, event: ClientCompleted) -> WhyAnswer | None:
     name, request = server_name(server), name_request(operation.command)
     ended = moment_at(history, position, tell(event) or Answers.unknown(), server)
     if event.outcome == "timeout":
-        says, moments = _trace_wait(history, operation, position)
+        says, moments = _explain_attempt(history, operation, server)
         return WhyAnswer(Questions.unanswered(request), says, [*moments, ended], operation)
     if event.outcome == "refused":
         question = Questions.request_refused(server=name, request=request)
@@ -100,40 +103,64 @@ def explain_redirect(history: History, event: ClientRedirected) -> WhyAnswer | N
 
 
 def explain_retry(history: History, event: ClientRetried) -> WhyAnswer | None:
-    """Explain why a client has sent its request again in the last step, unless it was only looking for a leader."""
-    before = history.position - 1
-    operation = history.world(before).clients[event.client].pending
-    if operation is None or operation.server == NOBODY:
+    """Explain why a client has sent its request again in the last step."""
+    before = history.until(history.position - 1)
+    world = before.world(before.position)
+    if (operation := world.clients[event.client].pending) is None:
         return None
-    says, moments = _trace_wait(history, operation, before)
+    if operation.server == NOBODY:
+        question = Questions.sent_again(event.client)
+        says, moments = Waits.backoff_ended(event.client), trace_leadership(before, operation)
+    else:
+        question = Questions.retried(client=event.client, server=server_name(operation.server))
+        says, moments = explain_wait(before, operation, find_wait_at(world, operation.command, operation.server))
     retried = moment_at(history, history.position, tell(event) or says, event.server)
-    question = Questions.retried(client=event.client, server=server_name(operation.server))
     return WhyAnswer(question, says, [*moments, retried], operation)
 
 
-def _trace_wait(history: History, operation: Operation, position: int) -> tuple[Phrase, list[CausalMoment]]:
-    """Return why the server that was asked last has not answered by a position."""
-    server, world = operation.server, history.world(position)
-    if server == NOBODY or world.servers[server] is None:
-        moments = _trace_leadership(history.until(position), operation, NOBODY)[1]
-        return Answers.no_leader_found(operation.command.client_id), moments
-    if faults := find_missing_majority(history, server, position):
-        says, client = describe_missing_majority(history, server, position), world.clients[operation.command.client_id]
-        if operation.to != NOBODY or not client.retry:
-            return says, faults
-        # Another server would not help either.
-        if not has_connected_majority(world):
-            stall = None if world.server(server).runs else explain_stall(history.until(position))
-            return (stall.says, list(stall.moments)) if stall else (says, faults)
-        return Answers.client_waits(reason=says, client=client.name, time=format_time(client.timeout_us)), faults
-    node, asked = world.server(server).node, min(operation.attempt_at_position, position)
-    if end := _trace_lost_leadership(history, operation, position):
-        return Answers.leader_ended_first(node.name), end
-    faults = find_unanswered(history, server, asked, position, by_timers=False)
-    moments = faults or [find_origin(history, operation)]
-    is_leader = leads(world, server, node.current_term)
-    needs = Answers.needs_quorum(leader=node.name, quorum=describe_quorum(world, node))
-    return needs if is_leader else Answers.no_reply(node.name), moments
+def _explain_attempt(history: History, operation: Operation, server: ServerId) -> tuple[Phrase, list[CausalMoment]]:
+    """Return why a server had not answered a request that has timed out in the last step."""
+    if end := _trace_lost_leadership(history, operation, history.position):
+        return Answers.leader_ended_first(server_name(server)), end
+    wait = find_wait_at(history.world(history.position), operation.command, server)
+    return explain_wait(history, operation, wait)
+
+
+def _explain_retries(history: History, operation: Operation, last: int) -> WhyAnswer | None:
+    """Explain where the time went of a request that was answered at `last`, after its client had tried again."""
+    if operation.outcome != "ok" or not operation.retries:
+        return None
+    client, world = operation.command.client_id, history.world(last)
+    waited_us: Counter[ServerId] = Counter()
+    causes: dict[ServerId, list[CausalMoment]] = {}
+    ended = last
+    for _ in range(MAX_ATTEMPTS):
+        attempt = history.world(ended - 1).clients.get(client)
+        if attempt is None or (pending := attempt.pending) is None or pending.command != operation.command:
+            break
+        began, asked = pending.attempt_at_position, pending.server
+        # Unless a timer has ended the last attempt, it is the one that was answered.
+        if ended < last or find_event(history.step(last), ClientRetried):
+            waited_us[asked] += history.world(ended).time_us - history.world(began).time_us
+            if asked not in causes:
+                before = history.until(ended - 1)
+                then = before.world(before.position)
+                wait = find_wait_at(then, pending.command, asked) if asked else find_wait(then, pending)
+                causes[asked] = trace_wait(before, pending, wait)
+        ended = began
+    else:
+        return None
+    parts = [
+        Waits.waited_for(client=client, server=server_name(server), time=format_time(time_us))
+        if server != NOBODY
+        else Waits.searched(client=client, time=format_time(time_us))
+        for server, time_us in reversed(waited_us.items())
+    ]
+    time = format_time(world.time_us - operation.invoked_at_us)
+    answered = moment_at(history, last, Events.answered(client=client, server=server_name(operation.server)))
+    moments = [moment for found in causes.values() for moment in found] or [find_origin(history, operation)]
+    question = Questions.slow(request=name_request(operation.command), time=time)
+    return WhyAnswer(question, join_sentences(parts), [*moments, answered], operation)
 
 
 def _trace_lost_leadership(history: History, operation: Operation, position: int) -> list[CausalMoment]:
@@ -147,21 +174,15 @@ def _trace_lost_leadership(history: History, operation: Operation, position: int
 
 def _trace_leadership(history: History, operation: Operation, server: ServerId) -> tuple[Phrase, list[CausalMoment]]:
     """Return why a server takes no request: another one leads, or none, or it is handing its leadership over."""
-    position, newest = history.position, history.newest_period(history.position)
+    position = history.position
     world = history.world(position)
-    if server != NOBODY and leads(world, server, history.node(server, position).current_term):
+    if leads(world, server, history.node(server, position).current_term):
         role = history.node(server, position).role
         if isinstance(role, Leader) and role.transfer_to:
             says = Answers.hands_over(leader=server_name(server), target=server_name(role.transfer_to))
             return says, [find_transfer(history, position, server, role.transfer_to)]
         return Answers.takes_no_requests(server_name(server)), [find_origin(history, operation)]
-    says = Answers.not_the_leader(server_name(server))
-    if newest is not None and newest.ended is None:
-        return says, [*trace_victory(history, newest), victory_of(history, newest)]
-    moments = trace_end(history, newest, newest.ended) if newest and newest.ended else []
-    if running := [one for one in world.members() if one.runs]:
-        moments += find_missing_majority(history, most_up_to_date(running).id, position)
-    return says, moments or [find_origin(history, operation), moment_at(history, position, Moments.no_leader_yet())]
+    return Answers.not_the_leader(server_name(server)), trace_leadership(history, operation)
 
 
 def _explain_value(history: History, read: Operation, server: ServerId, ended: CausalMoment) -> WhyAnswer:
@@ -185,7 +206,12 @@ def _explain_duration(history: History, read: Operation, last: int) -> WhyAnswer
     is_slow = read.command.op == "get" and read.outcome == "ok" and read.completed_at_us > read.invoked_at_us
     if not is_slow or read.read in ("local", "lease") or history.world(last).settings.variant:
         return None
+    first = find_wait_at(history.world(find_invocation(history, read)), read.command, read.server)
     says = Answers.read_confirmed() if read.read == "index" else Answers.read_logged()
+    if first.kind in ("own_entry", "own_commit"):
+        says = Waits.waited_for_own_term(server_name(first.server))
+    elif first.kind in ("paused", "blocked"):
+        says = Waits.waited_for_server(server_name(first.server))
     ended = moment_at(history, last, Events.answered(client=read.command.client_id, server=server_name(read.server)))
     return WhyAnswer(Questions.slow_read(name_request(read.command)), says, [find_origin(history, read), ended], read)
 
@@ -211,18 +237,3 @@ def _explain_write(history: History, operation: Operation, last: int) -> WhyAnsw
         return commit and explain_commit(history.until(commit[1]), commit[0], log, index)
     # A confirmed write has another entry that is committed, or else an answer about its harm.
     return None if operation.outcome == "ok" else explain_uncommitted(history, log, index)
-
-
-def _find_invocation(history: History, operation: Operation) -> int:
-    client, serial = operation.command.client_id, operation.command.serial_number
-    return history.find_start(
-        lambda world: client in world.clients and world.clients[client].serial_number >= serial, history.position
-    )
-
-
-def find_origin(history: History, operation: Operation) -> CausalMoment:
-    """Return the action that made a request, or else the background load."""
-    position = _find_invocation(history, operation)
-    if history.step(position).cause.intervention is None:
-        return moment_at(history, position, Moments.background_write(), kind="setting")
-    return action_at(history, position)

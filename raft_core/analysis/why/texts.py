@@ -1,6 +1,9 @@
 """The sentences of answers. They never say "you", because the reader need not be the one who acted."""
 
-from raft_core.phrase import Text, Texts
+from collections.abc import Sequence
+from functools import reduce
+
+from raft_core.phrase import Phrase, Text, Texts
 
 
 class Questions(Texts):
@@ -50,6 +53,8 @@ class Questions(Texts):
     not_retried = Text("Why didn't {client} try another server?")
     quick_read = Text("Why was {request} answered immediately?")
     retried = Text("Why didn't {client} get an answer from {server}?")
+    sent_again = Text("Why did {client} send its request again?")
+    slow = Text("Why did {request} take {time}?")
     slow_read = Text("Why wasn't {request} answered immediately?")
     write_lost = Text("Why was {entry} lost?")
     read = Text("Why did {client} read that value of {key}?")
@@ -62,6 +67,7 @@ class Questions(Texts):
 class Answers(Texts):
     """Answers in one sentence."""
 
+    both = Text("{first} {second}")
     unknown = Text("No cause was found.")
     too_far_back = Text("The cause is too far back to find.")
     nobody_has_majority = Text("No server can reach a quorum. {reason}")
@@ -163,7 +169,6 @@ class Answers(Texts):
     leader_lacks = Text("The newest leader, {leader}, doesn't have it.")
     only_own_term = Text("{leader} counts copies only for entries from its own term, and it doesn't have one yet.")
     confirmations_missing = Text("As far as {leader} knows, the entry is stored on {share}.")
-    needs_quorum = Text("Before it answers, {leader} must hear from {quorum}.")
     commit_not_inherited = Text(
         "It's committed, but a new leader learns that only when it commits an entry from its own term."
     )
@@ -188,7 +193,6 @@ class Answers(Texts):
     client_waits = Text("{reason} {client} waits {time} for an answer before it tries again.")
     no_leader_found = Text("{client} has found no leader.")
     leader_ended_first = Text("{leader} stopped leading before it could answer.")
-    no_reply = Text("The request went to {server}, which isn't the leader and hasn't replied.")
     takes_no_requests = Text("{leader} is the leader, but it couldn't accept the request at that moment.")
     hands_over = Text("{leader} is transferring leadership to {target} and doesn't accept requests in the meantime.")
     read_confirmed = Text("A newer leader could exist, so a majority first had to confirm this server's leadership.")
@@ -199,6 +203,46 @@ class Answers(Texts):
     no_value = Text("{server} hadn't applied any write that gave {key} a value.")
     own_state = Text("That was the value in {server}'s state machine.")
     not_the_leader = Text("{server} isn't the leader.")
+
+
+class Waits(Texts):
+    """What a request waits for, and what is in the way."""
+
+    backoff = Text("No server accepted the request when {client} last asked, so it pauses before it tries again.")
+    blocked = Text("{server} is waiting for its disk and does nothing else meanwhile.")
+    forgotten = Text("{server} is running, but it doesn't have the request, so it won't answer.")
+    commit = Text("{leader} has counted copies on {share}, but it hasn't committed the entry.")
+    own_entry = Text(
+        "{server} has no entry from its own term. Until it commits one, it doesn't know how much of the log is "
+        "committed."
+    )
+    own_commit = Text(
+        "{leader} can't serve reads until it commits an entry from its own term. That entry is stored on {share}."
+    )
+    confirmations = Text("{leader} must confirm that it's still the leader. So far, it has heard from {share}.")
+    passed_on = Text("{server} has asked {leader} for the read index.")
+    read_index = Text("{server} has asked for the read index, which only a leader knows, and hasn't received it.")
+    apply = Text("{server} must first apply its log up to index {index}. So far, it has reached index {applied}.")
+
+    write_helps = Text("One write would release the read.")
+    leader_unreachable = Text("{server} can't get a reply from {leader}.")
+    wiped = Text("{leader} needs {servers}, but doesn't resend entries that were acknowledged and then lost.")
+    held = Text("The network holds {server}'s messages to and from {servers} until they're delivered by hand.")
+    in_flight = Text("{server}'s messages to or from {servers} are still on their way.")
+    disk = Text("A disk write on {servers} hasn't finished.")
+    not_repeated = Text("No reply is on its way, and {server} doesn't ask again.")
+    next_heartbeat = Text(
+        "{server} has no message on its way to or from {servers}. The next heartbeat restarts the exchange."
+    )
+    next_heartbeat_by_hand = Text(
+        "{server} has no message on its way to or from {servers}. In this run, heartbeats are sent only by hand."
+    )
+
+    backoff_ended = Text("No server had accepted the request, so {client} paused and then tried again.")
+    waited_for = Text("{client} waited {time} for {server} without getting a result.")
+    searched = Text("{client} spent {time} looking for a leader.")
+    waited_for_own_term = Text("{server} first had to commit an entry from its own term to learn its commit index.")
+    waited_for_server = Text("{server} was paused or waiting for its disk when the request arrived.")
 
 
 class Counts(Texts):
@@ -217,6 +261,8 @@ class Moments(Texts):
     set_up = Text("The cluster was set up this way.")
     lossy = Text("The network was set up to lose messages.")
     held = Text("The network was set up to deliver messages only by hand.")
+    blocking_disk = Text("The cluster was set up with disks that block their servers.")
+    no_no_op = Text("The cluster was set up without no-op entries for new leaders.")
     snapshots_on = Text("The cluster was set up to take snapshots.")
     variant = Text("The cluster was set up with a changed rule: {variant}.")
     too_slow = Text(
@@ -267,3 +313,8 @@ class Moments(Texts):
     stored = Text("At this point, {entry} is on {servers}.")
     elected_without = Text("{leader} was elected although it lacks {entry}.")
     replaced = Text("{server} replaced its entry at index {index} with {leader}'s.")
+
+
+def join_sentences(sentences: Sequence[Phrase]) -> Phrase:
+    """Return one or more sentences as one answer."""
+    return reduce(lambda first, second: Answers.both(first=first, second=second), sentences)

@@ -306,6 +306,12 @@ def check_origin(claim):
     match claim.key:
         case "moments.drew_timeout":
             assert claim.server.node.timer_armed_at_position == claim.moment.position
+        case "moments.lossy":
+            assert claim.world.settings.loss
+        case "moments.blocking_disk":
+            assert claim.world.settings.blocking_disk
+        case "moments.no_no_op":
+            assert not claim.world.settings.noop
         case "moments.snapshots_on":
             assert (claim.moment.position, bool(claim.world.settings.snapshot_every)) == (0, True)
         case "moments.variant" | "moments.rule_changed":

@@ -26,9 +26,9 @@ def list_events(session, branch):
 class Sentence:
     """An answer's sentence, with the world that it describes and the events up to it."""
 
-    def __init__(self, session, subject, answer):
-        self.session, self.answer, self.values = session, answer, answer.says.values
-        self.key = answer.says.key.removeprefix("answers.")
+    def __init__(self, session, subject, answer, says):
+        self.session, self.answer, self.says, self.values = session, answer, says, says.values
+        self.key = says.key.removeprefix("answers.")
         is_state = (subject.server or subject.is_stall) and not answer.question.key.endswith(("defeated", "refused"))
         self.position = answer.decided_at or (
             max(subject.position, subject.now) if is_state else answer.moments[-1].position
@@ -58,12 +58,20 @@ class Sentence:
         return False
 
 
+def list_sentences(says):
+    """Return the sentences that an answer was joined from."""
+    if says.key != "answers.both":
+        return [says]
+    return [*list_sentences(says.values["first"]), *list_sentences(says.values["second"])]
+
+
 def check_sentence(session, subject, answer):
     """Compare what an answer says about servers, elections, numbers and commits with the run."""
-    said = Sentence(session, subject, answer)
     assert "enough" not in answer.says or answer.says.key == "causes.changed_rule"
-    for check in (check_state, check_election, check_counts, check_log):
-        check(said)
+    for says in list_sentences(answer.says):
+        said = Sentence(session, subject, answer, says)
+        for check in (check_state, check_election, check_counts, check_log):
+            check(said)
 
 
 def check_state(said):
@@ -71,7 +79,7 @@ def check_state(said):
     match said.key:
         case "is_down" | "is_paused" | "disk_stopped":
             assert {"is_down": not server.up, "is_paused": server.paused, "disk_stopped": server.disk}[said.key]
-        case "not_the_leader" | "no_reply" | "restarted_as_follower":
+        case "not_the_leader" | "restarted_as_follower":
             assert not server.up or server.node.role.kind != LEADER
         case "hands_over":
             assert leader.node.role.transfer_to == said.named("target").id
@@ -127,7 +135,7 @@ def read_share(share):
 
 
 def check_counts(said):
-    shares = [read_share(part) for part in list_parts(said.answer.says) if part.key == Counts.share.key]
+    shares = [read_share(part) for part in list_parts(said.says) if part.key == Counts.share.key]
     is_reached = all(count >= needed for count, _, needed in shares)
     if said.key in ("no_majority", "no_joint_majority"):
         assert not is_reached

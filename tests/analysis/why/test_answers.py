@@ -10,12 +10,14 @@ from raft_core.analysis.why.model import Subject
 from raft_core.event import ClientInvoked, ElectionStarted, EntriesTruncated
 from raft_core.script import parse_directive
 from tests.analysis.why.random_runs import list_answers, play
+from tests.analysis.why.sentences import list_sentences
 from tests.analysis.why.stories import lines_of, list_actions
 
 CASES = Path(__file__).parents[2] / "cases" / "why"
 LED = "cluster S1 S2 S3 seed=1; timeout S1; run 200ms"
 PUT = "client c1 put x 1"
 WRITE = f"{PUT}; run 100ms"
+NO_NO_OP = "set noop=off; crash S1; timeout S2; run 100ms"
 BEHIND = f"isolate S3; {WRITE}"
 
 
@@ -34,8 +36,8 @@ def find_answer(answers, question):
 
 
 def summarize(answer):
-    """Return the name of an answer's sentence, and the actions that it blames."""
-    return answer.says.key.partition(".")[2], "; ".join(list_actions(answer))
+    """Return the name of an answer's first sentence, and the actions that it blames."""
+    return list_sentences(answer.says)[0].key.partition(".")[2], "; ".join(list_actions(answer))
 
 
 def test_a_commit_names_the_restart_that_it_waited_for():
@@ -175,7 +177,15 @@ def test_a_server_or_an_entry_has_questions_that_fit_it(script, server, index, q
         ("transfer S2; run 100ms; client c1 put x 1; run 1s", "redirected", "not_the_leader", "transfer S2"),
         ("pause S1; client c1 put x 1; run 3s", "retried", "client_waits", "pause S1"),
         ("pause S1; client c1 put x 1; run 400ms", "waiting", "client_waits", "pause S1"),
-        (f"crash S1; crash S2; {PUT}; run 10ms", "waiting", "nobody_has_majority", "crash S1; crash S2"),
+        (f"crash S1; crash S2; {PUT}; run 10ms", "waiting", "is_down", "crash S1; crash S2"),
+        (f"{NO_NO_OP}; client c1 get x; run 1200ms", "waiting", "own_entry", "set noop=off"),
+        ("client c1 get x read=index", "waiting", "confirmations", "client c1 get x read=index"),
+        ("cut S2>S1; client c1 get x read=index to=S2; run 30ms", "waiting", "read_index", "cut S2>S1"),
+        (f"set network=manual; {PUT}; run 10ms", "waiting", "confirmations_missing", "set network=manual"),
+        (f"disk S1 hang; crash S2; {PUT}; run 90ms", "waiting", "no_majority", "disk S1 hang; crash S2"),
+        (f"crash S3; crash S2; wipe S2; restart S2; {WRITE}", "waiting", "confirmations_missing", "wipe S2"),
+        (f"{WRITE}; crash S1; client c1 put x 2; restart S1; run 9ms", "waiting", "client_waits", "crash S1"),
+        (f"{WRITE}; crash S1; client c1 put x 2; run 2s", "slow", "waited_for", "crash S1"),
         (
             "isolate S1; run 400ms; client c1 get x read=index to=S1; heal; run 99ms",
             "request_refused",

@@ -21,6 +21,7 @@ from raft_core.sim.intervention import (
     ExpireElectionTimer,
     ExpireHeartbeatTimer,
     ForceNewCluster,
+    HealEverything,
     HealLink,
     Intervention,
     Restart,
@@ -32,6 +33,7 @@ from raft_core.units import format_range
 
 ROUND_TIMEOUT_US: Final = 50_000
 ROUND_ENTRIES: Final = 100
+MAX_NAMED_LINKS: Final = 2
 
 
 class SuggestedChange:
@@ -40,6 +42,14 @@ class SuggestedChange:
     def __init__(self, says: Phrase, *actions: Intervention) -> None:
         self.says = says
         self.actions = actions
+
+
+def merge_heals(plan: tuple[SuggestedChange, ...]) -> tuple[SuggestedChange, ...]:
+    """Return a plan that heals all links instead of naming several, or else the same plan."""
+    others = tuple(change for change in plan if change.says.key != Cures.heal.key)
+    if len(plan) - len(others) <= MAX_NAMED_LINKS:
+        return plan
+    return (*others, SuggestedChange(Cures.heal_all(), HealEverything()))
 
 
 def list_repairs(world: World) -> Iterator[SuggestedChange]:

@@ -127,14 +127,22 @@ def _shrink(parts: Plan, wholes: Sequence[Plan], accepts: Callable[[Plan], bool]
 
     More changes are not always better. Restarting every server may lose a write that restarting one would keep.
     """
-    best = next(filter(accepts, filter(None, wholes)), ())
-    for change in best[::-1]:
-        if (rest := tuple(other for other in best if other is not change)) and accepts(rest):
-            best = rest
+    best = _drop_needless(next(filter(accepts, filter(None, wholes)), ()), accepts)
+    plainer = changes.merge_heals(best)
+    # Two named links are still better than all links.
     sizes = [size for size in (1, 2) if not best or size < len(best)]
+    if plainer != best and accepts(plainer):
+        best = _drop_needless(plainer, accepts)
     small = (plan for size in sizes for plan in islice(combinations(parts, size), MAX_SMALL_PLANS))
     if best := next(filter(accepts, small), best):
         yield best
+
+
+def _drop_needless(plan: Plan, accepts: Callable[[Plan], bool]) -> Plan:
+    for change in plan[::-1]:
+        if (rest := tuple(other for other in plan if other is not change)) and accepts(rest):
+            plan = rest
+    return plan
 
 
 def _complete(case: DiagnosedWorld, plan: Plan) -> Cure | None:

@@ -140,7 +140,7 @@ class Cures(Texts):
     both = Text("{first} {second}")
     waiting_fails = Text("Waiting doesn't help: with all timers running, no write is acknowledged in the next {time}.")
     waiting_disrupted = Text("Waiting doesn't fix it: a write can commit, but its leader doesn't last.")
-    waiting_needs_luck = Text("Waiting doesn't fix it: it helped with some random timeouts, but not all.")
+    waiting_needs_luck = Text("Waiting doesn't fix it: it helped on some copies of the cluster, but not all.")
     none_found = Text("None of the repairs that the lab tried helped.")
 
     wait = Text("Wait.")
@@ -150,6 +150,7 @@ class Cures(Texts):
     disk = Text("Repair {server}'s disk.")
     clock = Text("Correct {server}'s clock.")
     heal = Text("Heal {one}–{other}.")
+    heal_all = Text("Heal all links.")
     loss = Text("Stop dropping messages.")
     timeouts = Text("Change the election timeout from {old} to {new}.")
     all_timeouts = Text("Change every server's election timeout to {new}.")

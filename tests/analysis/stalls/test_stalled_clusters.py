@@ -158,3 +158,8 @@ def test_servers_with_the_same_chances_share_a_sentence(transcript):
     assert [chance.server for chance in diagnosis.chances] == [1, 2, 3, 4, 5]
     assert [chance.says.key for chance in diagnosis.chances] == [*[Stalls.all_reach_too_few.key] * 4, Stalls.alone.key]
     transcript.add(*format_diagnosis(diagnosis))
+
+
+def test_many_links_are_healed_with_one_sentence():
+    lagging = "cluster S1 S2 S3 S4 S5 S6 S7 seed=4; timeout S1; run 1s; partition S1 S2 S3 S4 | S5 S6 | S7; run 1s"
+    assert [cure.script for cure in diagnose_script(lagging).cures] == ["heal"]

@@ -211,4 +211,10 @@ ELECTION_TIMEOUT: Final = Choice[Node, "tuple[int, int]", "tuple[int, int]"](
     "5.2",
     lambda node, limits: limits,
     "a new random time in {value} µs, so that servers rarely time out together",
+    instead=(
+        (
+            lambda node, limits, value: value[0] == value[1],
+            "always the same time, because its election timeout is set to a single value",
+        ),
+    ),
 )

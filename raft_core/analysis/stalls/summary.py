@@ -174,5 +174,5 @@ def _timing_faults(world: World) -> Iterator[Phrase]:
         yield Stalls.strict_quorum(time=format_time(round_trip), timeout=format_time(limit))
     elif timing.heartbeat_us + timing.latency_us >= low:
         yield Stalls.rare_heartbeats(time=format_time(timing.heartbeat_us + timing.latency_us), timeout=timeout)
-    elif high - low < timing.latency_us and not leaders_of(world):
+    elif (low == high or high - low < timing.latency_us) and not leaders_of(world):
         yield (Stalls.equal_timeouts if low == high else Stalls.close_timeouts)(format_range((low, high)))

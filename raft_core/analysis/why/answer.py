@@ -7,6 +7,7 @@ from typing import Final
 
 from raft_core.analysis.reruns.run import Run
 from raft_core.analysis.reruns.work import Work, finish
+from raft_core.analysis.why.candidates import explain_candidate
 from raft_core.analysis.why.commits import explain_entry
 from raft_core.analysis.why.departures import describe_departures
 from raft_core.analysis.why.events import explain_step
@@ -18,7 +19,8 @@ from raft_core.analysis.why.moments import explain_departure
 from raft_core.analysis.why.requests import explain_request, find_request
 from raft_core.analysis.why.servers import explain_server, explain_stall
 from raft_core.analysis.why.texts import Answers, Moments, Questions
-from raft_core.ids import NOBODY
+from raft_core.ids import NOBODY, ServerId
+from raft_core.role import Candidate, Leader, PreCandidate
 from raft_core.session import Session
 from raft_core.sim.timeline import Branch
 
@@ -63,7 +65,7 @@ def _find_own_harm(run: Run, subject: Subject) -> Harm | None:
     history = History(run, max(subject.position, subject.now))
     if subject.is_stall:
         return find_stall(history)
-    if subject.index:
+    if subject.index or (subject.server != NOBODY and subject.now):
         return None
     harm = None if subject.client else find_harm_at(run, subject.position)
     if subject.server != NOBODY:
@@ -107,6 +109,8 @@ def _explain(history: History, subject: Subject) -> Iterator[WhyAnswer | None]:
     elif subject.index:
         yield from explain_entry(history, server, subject.index)
     elif server != NOBODY:
+        if subject.now:
+            yield from _explain_count(then, server)
         yield from explain_step(then, server)
         yield from explain_server(then, server)
     else:
@@ -114,3 +118,14 @@ def _explain(history: History, subject: Subject) -> Iterator[WhyAnswer | None]:
             yield from explain_step(then, NOBODY)
         if request := find_request(then, subject.client):
             yield from explain_request(history, *request)
+
+
+def _explain_count(history: History, server: ServerId) -> Iterator[WhyAnswer | None]:
+    """Yield why a server lacks the votes of its election, or the confirmations of its oldest read."""
+    found = history.world(history.position).server(server)
+    role = found.node.role
+    if found.up and isinstance(role, (Candidate, PreCandidate)):
+        yield from islice(explain_candidate(history, found.node, role), 1)
+    elif found.up and isinstance(role, Leader):
+        for read in role.reads[:1]:
+            yield from islice(explain_request(history, read.command.client_id, read.command.serial_number), 1)

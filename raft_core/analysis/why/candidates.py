@@ -1,9 +1,10 @@
 """The questions about a candidate, and about the votes that a server has or has not given."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from raft_core.analysis.facts.events import find_event
+from raft_core.analysis.facts.reach import count, counted_voters
 from raft_core.analysis.stalls.election_failure import ElectionFailure, classify_election
 from raft_core.analysis.why.counts import describe_votes
 from raft_core.analysis.why.elections import candidacy_at, list_candidates, trace_election
@@ -17,17 +18,24 @@ from raft_core.analysis.why.faults import (
 from raft_core.analysis.why.history import History
 from raft_core.analysis.why.model import WhyAnswer
 from raft_core.analysis.why.moments import moment_at
-from raft_core.analysis.why.texts import Answers, Moments, Questions
+from raft_core.analysis.why.texts import Answers, Moments, Questions, join_sentences
 from raft_core.analysis.why.votes import explain_candidacy, explain_refusal, explain_vote
 from raft_core.event import CandidateIgnored, PreVoteAnswered, VoteGranted, VoteRefused
 from raft_core.ids import NOBODY, ServerId, server_name, server_names
 from raft_core.node import Node
+from raft_core.phrase import Phrase, Value
 from raft_core.role import Candidate, PreCandidate
+from raft_core.rules.objections import Objections
 
 
 def explain_candidate(history: History, node: Node, role: Candidate | PreCandidate) -> Iterator[WhyAnswer | None]:
     """Yield why a server that asks for votes or pre-votes has not won, and why it asks."""
-    yield explain_failure(history, node, role)[1]
+    answer, world = explain_failure(history, node, role)[1], history.world(history.position)
+    undecided = {*counted_voters(world, node)} - {*role.refusals}
+    if answer and isinstance(role, Candidate) and not count(world, node, undecided).is_reached:
+        text = Answers.cannot_win_by_hand if world.settings.timers == "manual" else Answers.cannot_win
+        answer = replace(answer, says=join_sentences([answer.says, text(server=node.name, term=node.current_term)]))
+    yield answer
     if stood := find_candidacy(history, node):
         yield explain_candidacy(history.until(stood), node.id)
 
@@ -44,17 +52,35 @@ def explain_failure(
 ) -> tuple[ElectionFailure, WhyAnswer | None]:
     """Return why a server that asks for votes or pre-votes has not won, and the answer if the run shows the causes."""
     world, armed = history.world(history.position), node.timer_armed_at_position
-    refusal = _find_refusal(history, role.refusals[0], node.id, armed) if role.refusals else None
+    found = ((voter, _find_refusal(history, voter, node.id, armed)) for voter in sorted(role.refusals))
+    refusals = {voter: refusal for voter, refusal in found if refusal}
     # Until a voter refuses, the other candidates have cost it no vote.
-    rivals = list_candidates(world, node.current_term) if refusal and isinstance(role, Candidate) else []
-    failure = classify_election(world, node, rivals, was_refused=refusal is not None)
-    if refusal is None or not failure.could_have_won:
-        return failure, _explain_missing_votes(history, node, failure)
-    if failure.kind == "split_vote":
-        says = Answers.split(rivals=server_names(failure.servers), term=node.current_term)
-    else:
-        says = Answers.was_refused(voter=server_name(role.refusals[0]), reason=refusal.says)
-    return failure, WhyAnswer(Questions.not_won(node.name), says, refusal.moments)
+    rivals = list_candidates(world, node.current_term) if refusals and isinstance(role, Candidate) else []
+    failure = classify_election(world, node, rivals, was_refused=bool(refusals))
+    sentences = list(_describe_refusals(refusals))
+    moments = [moment for refusal in refusals.values() for moment in refusal.moments]
+    if not refusals or not failure.could_have_won:
+        answer = _explain_missing_votes(history, node, failure)
+        if answer is None or failure.kind == "leader_heard":
+            return failure, answer
+        sentences.insert(0, answer.says)
+        moments = [*answer.moments, *(moments if failure.kind == "no_majority" else ())]
+    elif failure.kind == "split_vote":
+        sentences.insert(0, Answers.split(rivals=server_names(failure.servers), term=node.current_term))
+    return failure, WhyAnswer(Questions.not_won(node.name), join_sentences(sentences), moments)
+
+
+def _describe_refusals(refusals: Mapping[ServerId, WhyAnswer]) -> Iterator[Phrase]:
+    """Yield each voter's reason. Those that gave their votes to the same server share a sentence."""
+    supporters: dict[tuple[Value, Value], list[ServerId]] = {}
+    for voter, refusal in refusals.items():
+        values = refusal.says.values
+        if refusal.says.key in (Objections.voted.key, Answers.own_vote.key):
+            supporters.setdefault((values.get("candidate", values["server"]), values["term"]), []).append(voter)
+        else:
+            yield Answers.was_refused(voter=server_name(voter), reason=refusal.says)
+    for (candidate, term), voters in supporters.items():
+        yield Answers.voted_for_other(voters=server_names(voters), candidate=candidate, term=term)
 
 
 def _explain_missing_votes(history: History, node: Node, failure: ElectionFailure) -> WhyAnswer | None:

@@ -50,18 +50,21 @@ def explain_entry(history: History, server: ServerId, index: int) -> Iterator[Wh
         yield explain_snapshot(history, node)
     if not log.base_index < index <= log.last_index:
         return
+    is_committed, holders = history.is_committed(log, index), list_holders(world, index, term)
+    # After a violation, a server may have committed this entry although another one was committed there first.
+    is_waiting = not is_committed and all(world.server(each).node.commit_index < index for each in holders)
+    if is_waiting and log.entry(index).kind != NOOP:
+        yield explain_uncommitted(history, log, index)
     yield _explain_repetition(history, node, index)
     if log.entry(index).kind == NOOP and (author := find_author(history, index, term)):
         question = Questions.no_op(leader=server_name(author.leader), index=index)
         yield WhyAnswer(question, Answers.no_op(), trace_append(history, index, term), decided_at=author.elected)
-    is_committed, holders = history.is_committed(log, index), list_holders(world, index, term)
     if is_committed and (commit := find_commit(history, index, term)):
         leader, committed = commit
         yield explain_commit(history.until(committed), leader, log, index)
         if node.commit_index < index:
             yield explain_unknown_commit(history, node, index)
-    # After a violation, a server may have committed this entry although another one was committed there first.
-    elif not is_committed and all(world.server(each).node.commit_index < index for each in holders):
+    elif is_waiting and log.entry(index).kind == NOOP:
         yield explain_uncommitted(history, log, index)
     yield _explain_joint_change(history, log, index)
     for other in world.members():
@@ -108,6 +111,22 @@ def _find_needed_returns(history: History, leader: Node, counted: list[ServerId]
     returns = {server: find_return(history, server, leader.id, first) for server in counted if server != leader.id}
     others = [server for server in reach_of(world, leader.id) if not returns.get(server)]
     return [] if count(world, leader, others).is_reached else [each for found in returns.values() for each in found]
+
+
+def explain_catching_up(history: History, event: CommitAdvanced) -> WhyAnswer | None:
+    """Explain why a follower that was away has only now, in the last step, learned of a commit."""
+    position, node = history.position, history.node(event.server, history.position)
+    flight, index = history.step(position).cause.flight, event.new
+    commit = find_commit(history, index, node.log.term_at(index))
+    if flight is None or commit is None or commit[1] == position:
+        return None
+    leader, entry = flight.message.source, name_entry(node.log, index)
+    returned = find_return(history, node.id, leader, commit[1])
+    if not returned:
+        return None
+    committed = moment_at(history, commit[1], Moments.committed(leader=server_name(commit[0]), entry=entry), commit[0])
+    says = Answers.commit_announced(leader=server_name(leader), server=node.name)
+    return WhyAnswer(Questions.learned_commit(server=node.name, entry=entry), says, [committed, *returned])
 
 
 def explain_late_commit(history: History, event: CommitAdvanced) -> WhyAnswer | None:

@@ -128,7 +128,7 @@ def _trace_timeout(
     """Return why no heartbeat restarted a server's election timer between two positions."""
     node, newest = history.node(server, position - 1), history.newest_period(position)
     if newest is None:
-        drawn = moment_at(history, armed, Moments.drew_timeout(node.name), server, kind="draw")
+        drawn = _trace_duration(history, server, armed)
         failures = _trace_failures(history, server, 0, armed, position)
         return Answers.no_leader_yet(node.name), failures if len(failures) > 1 else [drawn, *failures]
     is_new = newest.elected > armed and (newest.ended is None or newest.ended > position)
@@ -152,6 +152,21 @@ def _trace_timeout(
         return Answers.leader_gone(leader=server_name(newest.leader), server=node.name), moments
     waited = format_time(history.world(position).time_us - node.timer_armed_at_us)
     return Answers.leader_unheard(leader=server_name(newest.leader), server=node.name, time=waited), moments
+
+
+def _trace_duration(history: History, server: ServerId, armed: int) -> CausalMoment:
+    """Return the draw or the setting that gave the timer its duration, which a server started at a position."""
+    world, name = history.world(armed), server_name(server)
+    low, high = find_timeout_range(world, server)
+    if low < high:
+        return moment_at(history, armed, Moments.drew_timeout(name), server, kind="draw")
+    return moment_at(history, armed, Moments.fixed_timeout(server=name, time=format_time(low)), server, kind="setting")
+
+
+def find_timeout_range(world: World, server: ServerId) -> tuple[int, int]:
+    """Return the range from which a server draws its election timeout, by its own clock and the run's rules."""
+    found = world.server(server)
+    return world.rules.election_timeout.pick(found.node, found.election_timeout or world.settings.election_timeout)
 
 
 def _trace_silence(

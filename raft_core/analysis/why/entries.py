@@ -196,7 +196,10 @@ def _trace_missed(
     if ended is not None:
         return trace_end(history, author, ended)
     says = Moments.on_its_way(leader=server_name(author.leader), server=server_name(server))
-    return [moment_at(history, appended, says, author.leader, server, kind="draw")]
+    world = history.world(appended)
+    link = world.network.link(author.leader, server)
+    low, high = link.effective_settings(world.settings)[0] if link else world.settings.latency
+    return [moment_at(history, appended, says, author.leader, server, kind="draw" if low < high else "setting")]
 
 
 def find_author(history: History, index: int, term: int) -> LeaderPeriod | None:

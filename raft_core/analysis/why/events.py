@@ -6,7 +6,7 @@ from typing import Final
 
 from raft_core import event as happened
 from raft_core.analysis.facts.events import find_event
-from raft_core.analysis.why.commits import explain_commit, explain_late_commit
+from raft_core.analysis.why.commits import explain_catching_up, explain_commit, explain_late_commit
 from raft_core.analysis.why.entries import explain_deletion, explain_rejection, list_deleted
 from raft_core.analysis.why.faults import explain_loss
 from raft_core.analysis.why.history import History, leads
@@ -26,23 +26,23 @@ from raft_core.event import Event
 from raft_core.ids import NOBODY, ServerId, server_name
 
 SUBJECTS: Final[tuple[type[Event], ...]] = (
-    happened.SnapshotInstalled,
     happened.BecameLeader,
     happened.SteppedDown,
     happened.ElectionStarted,
     happened.PreVoteStarted,
+    happened.SnapshotInstalled,
     happened.VoteRefused,
     happened.CandidateIgnored,
     happened.VoteGranted,
     happened.EntriesRejected,
+    happened.ClientRetried,
     happened.CommitAdvanced,
     happened.ClientCompleted,
-    happened.ClientRetried,
     happened.ClientRedirected,
     happened.SnapshotTaken,
     happened.MessageDropped,
 )
-"""The events that have a question, the most important first. Only a deletion of entries matters more."""
+"""The events that have a question, in the headline's order. Only a deletion of entries matters more."""
 
 
 def explain_step(history: History, server: ServerId) -> Iterator[WhyAnswer]:
@@ -61,7 +61,12 @@ def explain_step(history: History, server: ServerId) -> Iterator[WhyAnswer]:
         is_foreign = kind is happened.ClientRetried and server != NOBODY
         event = None if is_routine or is_foreign else find_event(step, kind, server)
         if event and (answer := _explain_event(history, event)):
-            if isinstance(event, happened.CommitAdvanced) and (late := explain_late_commit(history, event)):
+            is_by_leader = answer.question.key == Questions.committed.key
+            if (
+                isinstance(event, happened.CommitAdvanced)
+                and is_by_leader
+                and (late := explain_late_commit(history, event))
+            ):
                 yield replace(late, about=event, decided_at=step.position)
             yield replace(answer, about=answer.about or event, decided_at=step.position)
             return
@@ -88,8 +93,9 @@ def _explain_event(history: History, event: Event) -> WhyAnswer | None:
             return explain_rejection(history, event)
         case happened.CommitAdvanced(server=server, new=index):
             node = history.node(server, position)
-            is_leader = leads(history.world(position), server, node.current_term)
-            return explain_commit(history, server, node.log, index) if is_leader else None
+            if leads(history.world(position), server, node.current_term):
+                return explain_commit(history, server, node.log, index)
+            return explain_catching_up(history, event)
         case happened.ClientCompleted():
             return explain_end(history, event)
         case happened.ClientRetried():

@@ -73,6 +73,8 @@ def _explain_lone_leader(history: History, node: Node) -> WhyAnswer | None:
     if not found.runs or found.disk or not (faults := find_missing_majority(history, node.id, history.position)):
         return None
     says = Answers.checks_quorum_later(node.name) if world.settings.check_quorum else Answers.keeps_leading()
+    if world.settings.check_quorum and world.settings.timers == "manual":
+        says = Answers.checks_quorum_by_hand()
     return WhyAnswer(Questions.leads_alone(node.name), says, faults)
 
 

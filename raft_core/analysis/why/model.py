@@ -23,7 +23,8 @@ class Subject:
     """The step at a position, a `server` there, that server's entry at `index`, or a `client`'s request.
 
     Questions about an entry, or about a request that begins or ends in the step, are answered as of `now` if that is
-    later. With `is_stall`, the question is why the whole cluster makes no progress.
+    later. For a server with `now`, the first question is about the votes or confirmations that it is counting. With
+    `is_stall`, the question is why the whole cluster makes no progress.
     """
 
     position: int

@@ -44,6 +44,7 @@ class Questions(Texts):
     repeated = Text("Why is {entry} in the log again?")
     uncommitted = Text("Why isn't {entry} committed?")
     unknown_commit = Text("Why doesn't {server} know that {entry} is committed?")
+    learned_commit = Text("Why has {server} only now learned that {entry} is committed?")
     absent = Text("Why isn't {entry} on {server}?")
     no_op = Text("Why did {leader} add a no-op at index {index}?")
     two_entries = Text("Why does this membership change take two entries?")
@@ -86,6 +87,7 @@ class Answers(Texts):
     timed_out_first = Text(
         "{server}'s random timeout made it the first candidate in term {term}, and it got votes from {servers}."
     )
+    expired_first = Text("{server} timed out first, became a candidate in term {term} and got votes from {servers}.")
     beat_rivals = Text("{rivals} also started an election, but {server} got votes from {servers}: {share}.")
     vote_was_free = Text(
         "{server} hadn't voted for another server in term {term}, and {candidate}'s log was at least as up-to-date."
@@ -96,6 +98,15 @@ class Answers(Texts):
     )
     not_asked = Text("{candidate}'s request didn't reach {server} during that election.")
     was_refused = Text("{voter} refused: {reason}")
+    voted_for_other = Text("{voters} refused, having already voted for {candidate} in term {term}.")
+    cannot_win = Text(
+        "{server} can't win term {term}. It stays a candidate until its timer expires or it hears of a leader or a "
+        "newer term."
+    )
+    cannot_win_by_hand = Text(
+        "{server} can't win term {term}. It stays a candidate until it's timed out by hand or hears of a leader or a "
+        "newer term."
+    )
     split = Text("{rivals} are all candidates in term {term}, and each server has only one vote.")
     own_vote = Text("{server} was also a candidate in term {term} and had voted for itself.")
     votes_missing = Text("So far, {server} has votes from {share}.")
@@ -128,6 +139,7 @@ class Answers(Texts):
     unaware = Text("{server} hasn't heard that {leader} leads term {term}.")
     keeps_leading = Text("Without CheckQuorum, a leader steps down only when a message tells it about a newer term.")
     checks_quorum_later = Text("{server} checks only once per election timeout whether it still hears from a majority.")
+    checks_quorum_by_hand = Text("CheckQuorum needs a timer, and in this run, timers don't expire by themselves.")
     log_too_old = Text("Too many voters have a more up-to-date log than {server} and must refuse it.")
     majority_of = Text("Its configuration has {voters} voters, so a majority takes at least {count}.")
     no_majority = Text("{server} can count on only {share}.")
@@ -178,6 +190,7 @@ class Answers(Texts):
     )
     commit_index_lost = Text("The commit index isn't stored on disk, so {server} lost it in the crash.")
     commit_not_announced = Text("{server} learns that from a leader's later messages, and none has reported it yet.")
+    commit_announced = Text("Followers learn that from a leader's messages, and {leader}'s reach {server} again.")
     other_entry = Text("{server} has a different entry at index {index}, from a newer term ({term}).")
     wiped = Text("{server} lost its disk, and no leader has copied the entry to it since.")
     believes_copied = Text(
@@ -288,6 +301,7 @@ class Moments(Texts):
     forced = Text("{server} was forced to start a new cluster.")
 
     drew_timeout = Text("{server} picked its election timeout at random.")
+    fixed_timeout = Text("{server}'s election timeout is fixed at {time}, not picked at random.")
     unheard = Text("{leader}'s heartbeats didn't reach {server} in time.")
     sends_nothing = Text("{leader} didn't send {server} heartbeats, because {server} isn't a member.")
     no_winner = Text("Nobody had won the election for term {first}.")

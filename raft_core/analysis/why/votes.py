@@ -7,6 +7,7 @@ from raft_core.analysis.why.counts import describe_quorum, describe_share
 from raft_core.analysis.why.departures import describe_departures
 from raft_core.analysis.why.elections import (
     candidacy_at,
+    find_timeout_range,
     list_candidates,
     trace_election,
     trace_end,
@@ -28,6 +29,7 @@ from raft_core.protocol.reasons import Because
 from raft_core.rules.objections import Objections
 from raft_core.sim.intervention import Resume
 from raft_core.sim.step import BY_TIMER
+from raft_core.sim.world import World
 
 
 def explain_candidacy(history: History, server: ServerId) -> WhyAnswer:
@@ -159,5 +161,12 @@ def _describe_victory(history: History, period: LeaderPeriod) -> Phrase:
     stood = history.find_candidate(period.leader, period.term - 1, period.elected)[1]
     latest = max((one.node.current_term for one in history.world(max(0, stood - 1)).members()), default=0)
     if len(won.votes) > 1 and stood and latest < period.term and history.step(stood).cause.kind == BY_TIMER:
-        return Answers.timed_out_first(server=name, term=period.term, servers=voters)
+        text = Answers.timed_out_first if _are_timeouts_fair(history.world(stood)) else Answers.expired_first
+        return text(server=name, term=period.term, servers=voters)
     return Answers.voted_for(servers=voters, server=name, share=share)
+
+
+def _are_timeouts_fair(world: World) -> bool:
+    """Return whether all servers draw their timeouts from the same range, so that chance decides which is first."""
+    ranges = {(*find_timeout_range(world, one.id), one.clock_percent) for one in world.members()}
+    return len(ranges) == 1 and all(low < high for low, high, _ in ranges)

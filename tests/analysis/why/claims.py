@@ -306,6 +306,10 @@ def check_origin(claim):
     match claim.key:
         case "moments.drew_timeout":
             assert claim.server.node.timer_armed_at_position == claim.moment.position
+            assert len(set(claim.server.election_timeout or claim.world.settings.election_timeout)) == 2
+        case "moments.fixed_timeout":
+            assert claim.server.node.timer_armed_at_position == claim.moment.position
+            assert len(set(claim.server.election_timeout or claim.world.settings.election_timeout)) == 1
         case "moments.lossy":
             assert claim.world.settings.loss
         case "moments.blocking_disk":

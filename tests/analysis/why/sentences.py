@@ -102,7 +102,7 @@ def check_state(said):
 def check_election(said):
     server, values = said.server, said.values
     match said.key:
-        case "voted_for" | "beat_rivals" | "timed_out_first" | "rival_won":
+        case "voted_for" | "beat_rivals" | "timed_out_first" | "expired_first" | "rival_won":
             won = said.find(happened.BecameLeader, server=(server or said.leader).id)
             assert not won or {each.id for each in servers_in(said.world, values["servers"])} in [
                 set(e.votes) for _, e in won
@@ -116,6 +116,16 @@ def check_election(said):
             assert (request.last_log_term, request.last_log_index) >= (before.log.last_term, before.log.last_index)
         case "no_leader_yet" | "never_led":
             assert not [at for at, _ in said.find(happened.BecameLeader) if at < said.position]
+        case "voted_for_other":
+            candidate = said.named("candidate").id
+            for voter in servers_in(said.world, values["voters"]):
+                kind = happened.ElectionStarted if voter.id == candidate else happened.VoteGranted
+                votes = said.find(kind, server=voter.id, term=values["term"])
+                assert candidate in [getattr(each, "candidate", voter.id) for _, each in votes]
+        case "cannot_win" | "cannot_win_by_hand":
+            wins = (each for _, each in list_events(said.session, said.session.main))
+            won = [(each.server, each.term) for each in wins if isinstance(each, happened.BecameLeader)]
+            assert said.world.settings.variant or (server.id, values["term"]) not in won
         case "own_vote":
             assert said.find(happened.ElectionStarted, server=server.id, term=values["term"])
         case "newer_term":

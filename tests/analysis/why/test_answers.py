@@ -297,3 +297,45 @@ def test_a_leader_is_remembered_after_it_has_lost_its_disk():
     session = play(f"{LED}; crash S1; wipe S1; restart S1; run 1s")
     answer = ask(session, last_position_of(session, ElectionStarted))
     assert answer.moments[0].directive == "crash S1"
+
+
+def test_a_count_of_votes_is_explained_with_every_refusal(transcript):
+    session = play(
+        "cluster S1 S2 S3 S4 S5 timers=manual; server S1 term=3 log=1; server S2 term=3 log=1; "
+        "server S3 term=4 voted_for=S5; server S4 term=3 log=1,3; server S5 term=4 voted_for=S5; timeout S1; run 1s"
+    )
+    last = session.main.last_position
+    answer = ask_why(session, session.main, Subject(last, 1, now=last))[0]
+    keys = [each.key.removeprefix("answers.") for each in list_sentences(answer.says)]
+    assert keys == ["split", "was_refused", "voted_for_other", "cannot_win_by_hand"]
+    transcript.add(answer.question, answer.says)
+
+
+def test_a_count_of_confirmations_is_explained_by_its_read():
+    session = play(f"{LED}; crash S2; crash S3; client c1 get x read=index; run 20ms")
+    last = session.main.last_position
+    answer = ask_why(session, session.main, Subject(last, 1, now=last))[0]
+    assert summarize(answer) == ("confirmations", "crash S2; crash S3")
+
+
+def test_a_follower_that_is_back_is_asked_why_it_learns_of_a_commit_only_now():
+    session = play(f"{LED}; crash S3; {WRITE}; restart S3; run until S3.commit = 2")
+    assert summarize(ask(session, session.main.last_position)) == ("commit_announced", "restart S3")
+
+
+@pytest.mark.parametrize(
+    "script",
+    [
+        "cluster S1 S2 S3 election_timeout=200ms latency=10ms fsync=0ms; run 1s",
+        "cluster S1 S2 S3 election_timeout=300ms latency=10ms; server S2 election_timeout=100ms; run 1s",
+    ],
+    ids=["equal", "own"],
+)
+def test_nothing_is_put_down_to_chance_if_all_times_are_fixed(script):
+    session = play(script)
+    answers = [answer for _, answer in list_answers(session)]
+    assert "moments.fixed_timeout" in {moment.says.key for answer in answers for moment in answer.moments}
+    assert not [answer for answer in answers if "random" in answer.says]
+    assert "draw" not in {moment.kind for answer in answers for moment in answer.moments}
+    verdicts = [each for at in range(1, 9) for each in session.timeline.explain(session.main, at)]
+    assert "random" not in " ".join(clause.says for verdict in verdicts for clause in verdict.clauses)

@@ -54,6 +54,9 @@ class Found(Texts):
     snapshot_not_on_disk = Text(
         "{server} told {target} that it holds the snapshot up to {index} before that snapshot was on disk."
     )
+    restarted_without_entries = Text(
+        "{server} had acknowledged index {index}, but its log ends at {last} after a restart."
+    )
     entry_not_on_disk = Text("{server} acknowledged index {index} to {target} before the entry was on disk.")
     took = Text("took")
     installed = Text("installed")

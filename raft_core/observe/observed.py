@@ -6,6 +6,7 @@ from typing import Final
 
 from raft_core import event as happened
 from raft_core.check import Checks, Finding
+from raft_core.check.texts import Found
 from raft_core.configuration import Configuration
 from raft_core.event import Event
 from raft_core.ids import MAX_SERVERS, NOBODY, SIMULATED, ServerId
@@ -39,7 +40,7 @@ JUDGED: Final = (
     "monotonic_term",
     "apply_order",
 )
-"""The properties checked in imported logs. Logs lack the data for durability, leases, clients and liveness."""
+"""The properties checked in imported logs. Logs lack the data for leases, clients, liveness and most of durability."""
 LINE_US: Final = 1_000
 """The time between lines in a log without timestamps."""
 SERVERS: Final = frozenset(SIMULATED)
@@ -97,6 +98,8 @@ class Observed:
         self._reports_applied = {line.node for line in log.lines if line.applied is not None}
         self._executes = not any(line.snapshot for line in log.lines)
         self._flights: dict[int, Flight] = {}
+        # The index and the term of the last entry that each server has acknowledged.
+        self._acknowledged: dict[ServerId, tuple[int, int]] = {}
         self.voters = tuple(self.servers[name] for name in log.voters or log.nodes)
         self._joined = {self.servers[name] for name in log.joined}
         voters = Configuration(self.voters)
@@ -139,6 +142,7 @@ class Observed:
             if self.is_partial:
                 step.events[:] = self._shown_events(world, step.events)
             found = [finding for finding in checks.findings[before:] if self._is_shown(finding, line)]
+            found += self._check_acknowledged(world, line)
             self.findings += found
             self.end = world
             yield Seen(world, step, found, line, checks)
@@ -176,6 +180,21 @@ class Observed:
             elif not isinstance(event, happened.VoteCounted) or self.knows_voters:
                 shown.append(event)
         return shown
+
+    def _check_acknowledged(self, world: World, line: Observation) -> list[Finding]:
+        """Note the entries that a line acknowledges, and return a finding if it starts without earlier ones."""
+        node, found = world.server(self.servers[line.node]).node, []
+        index, term = self._acknowledged.get(node.id, (0, 0))
+        if line.starts and node.log.last_index < index:
+            says = Found.restarted_without_entries(server=node.name, index=index, last=node.log.last_index)
+            found.append(Finding("durability", world.position, world.time_us, (node.id,), says, index))
+        # A leader may replace entries that were acknowledged.
+        if index > node.log.base_index and node.log.term_at(index) != term:
+            index = 0
+        replies = (each for each in line.sent if each.type == "AppendEntriesReply" and each.accepted)
+        index = min(max([index, *(each.match or 0 for each in replies)]), node.log.last_index)
+        self._acknowledged[node.id] = index, node.log.term_at(index)
+        return found
 
     def _is_shown(self, finding: Finding, line: Observation) -> bool:
         """Return whether the log shows a violation, which it does not if that rests on an unknown term."""

@@ -132,7 +132,9 @@ def test_any_mix_of_lines_is_shown_completely_and_each_explanation_cites_its_lin
     assert cited
     for number, second, explanation in cited:
         assert int(second) == int(number) - 1
-        assert alone[texts[int(second)]].startswith(explanation)
+        # What a restart has lost follows from earlier lines.
+        own = re.sub(r"\S+ (?:restarted|has no vote) [^.]*, so it lost [^.]*\. ", "", explanation)
+        assert alone[texts[int(second)]].startswith(own)
 
 
 def test_summary_keeps_unknown_lines_about_leaders_elections_and_errors(transcript):

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from typing import Final
 
 from raft_core.observe.services.hashicorp import HASHICORP
@@ -78,26 +79,37 @@ class GroupEvidence:
 
     def __init__(self, lines: Sequence[ServiceLine], members: Sequence[str]) -> None:
         self._lines, self._members = lines, set(members)
-        self._linked = linked_servers(lines, members)
         self._labels: dict[str, tuple[set[str], bool]] = {}
+
+    @cached_property
+    def _linked(self) -> dict[str, str]:
+        return linked_servers(self._lines, self._members)
+
+    def is_one_server(self, first: ServiceLine, second: ServiceLine) -> bool:
+        """Return whether two lines with one server's name can't come from its namesakes in two Raft groups."""
+        is_known = first.server in self._members or len(first.server) >= MIN_UNIQUE_NAME or bool(first.group)
+        return is_known and first.group == second.group and not self._find_group_label(first, second)
 
     def find_doubt(self, contradiction: ConflictingLines) -> str:
         """Return why two lines may come from different Raft groups or from one server, or "" if they can't."""
         first, second = contradiction.first, contradiction.second
         if "" in contradiction.chosen:
             return "the log doesn't show which servers printed these lines. Give each server's log its own file"
-        for key, one in first.labels.items():
-            other = second.labels.get(key, one)
-            if one != other and self._may_name_groups(key, contradiction):
-                labels = f"{describe_label(key, one)} and {describe_label(key, other)}"
-                advice = "If so, import each group separately. If they name servers, list the voters with --members"
-                return f"{labels} may name different Raft groups. {advice}"
+        if key := self._find_group_label(first, second):
+            labels = f"{describe_label(key, first.labels[key])} and {describe_label(key, second.labels[key])}"
+            advice = "If so, import each group separately. If they name servers, list the voters with --members"
+            return f"{labels} may name different Raft groups. {advice}"
         one, other = (self._linked[name] for name in contradiction.chosen)
         if first.group != second.group or not (first.group or one == other):
             return "no line shows that they are in the same Raft group. If they are, list its voters with --members"
         return ""
 
-    def _may_name_groups(self, key: str, contradiction: ConflictingLines) -> bool:
+    def _find_group_label(self, first: ServiceLine, second: ServiceLine) -> str:
+        """Return the key of a label whose values in two lines may name different Raft groups, or ""."""
+        keys = (key for key, value in first.labels.items() if second.labels.get(key, value) != value)
+        return next((key for key in keys if self._may_name_groups(key, (first, second))), "")
+
+    def _may_name_groups(self, key: str, pair: tuple[ServiceLine, ServiceLine]) -> bool:
         """Return whether a label in which two lines differ is neither a server's name nor a detail of each line."""
         if key not in self._labels:
             parts = {value: part for value, part in lines_by_label(self._lines, key).items() if value}
@@ -105,7 +117,6 @@ class GroupEvidence:
             constant = {value for value, part in parts.items() if is_constant(part)}
             self._labels[key] = constant, len(servers) == len(set(servers))
         constant, has_one_value_per_server = self._labels[key]
-        pair = contradiction.first, contradiction.second
         if has_one_value_per_server and (
             SERVER_KEY.fullmatch(key)
             or {line.server for line in pair} <= self._members

@@ -36,7 +36,8 @@ class ServiceLine:
     `source` is its container or file. `message` and `library` are set if the line is recognised, and `cause` if it
     also quotes a known error. `values` has the server and the leader that it states in any case. `server` is the name
     under which it is shown, or "" if the log does not tell who printed it. `group` is the Raft group that a usual
-    field names, and `seconds` is the time by which it is sorted.
+    field names, and `seconds` is the time by which it is sorted. `loss` is a sentence on the saved state that the line
+    shows its server to have lost.
     """
 
     number: int
@@ -53,6 +54,7 @@ class ServiceLine:
     labels: Labels = field(default_factory=dict)
     group: str = ""
     seconds: float = 0
+    loss: str = ""
 
     @classmethod
     def parse(cls, number: int, raw: str, file: str) -> "ServiceLine":
@@ -95,6 +97,8 @@ class ServiceLine:
     @property
     def rating(self) -> str:
         """The graver of the ratings of the message and its cause, or "" if the line is not recognised."""
+        if self.loss:
+            return "action"
         return max([each.rating for each in (self.message, self.cause) if each], key=gravity, default="")
 
     @property
@@ -114,7 +118,8 @@ class ServiceLine:
     def explanation(self) -> str:
         """The meaning of the line, or as much of it as its fields state, or ""."""
         if self.message:
-            return " ".join([each.explain(self.values) for each in (self.message, self.cause) if each])
+            meanings = [each.explain(self.values) for each in (self.message, self.cause) if each]
+            return " ".join(filter(None, [self.loss, *meanings]))
         # In an overview, the explanation takes the place of the text.
         says_more = self.is_fatal or self.is_shutdown or self.is_alarm
         return f"Named {self.leader} as the leader." if self.leader and not says_more else ""

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from itertools import groupby
 from textwrap import shorten
 from typing import Final
 
@@ -10,6 +11,7 @@ from raft_core.observe.services.cluster import OTHER_LINES, ServiceLog
 from raft_core.observe.services.contradictions import GroupEvidence, find_contradictions, impossible_steps
 from raft_core.observe.services.line import ServiceLine
 from raft_core.observe.services.opening import describe, leader_lines
+from raft_core.observe.services.restarts import find_losses
 
 MAX_LEADERS: Final = 8
 MAX_EVENTS: Final = 12
@@ -47,6 +49,9 @@ class Summary:
 
     def __init__(self, log: ServiceLog) -> None:
         self._log = log
+        self._losses = find_losses(log.lines)
+        for line, losses in groupby(self._losses, key=lambda loss: loss.line):
+            line.loss = " ".join(f"{line.server} {loss.says}." for loss in losses)
         self.opening = describe(log)
         self.findings: list[str] = []
         self.notes: list[str] = []
@@ -57,7 +62,9 @@ class Summary:
         checked = f"{compared:,} lines about the leader or a vote of a term were compared, and "
         unclear = "some differ, but it is ambiguous which servers and Raft groups they belong to"
         checked += "some contradict each other" if self.findings else unclear if self._doubts else "agree"
-        checked = f"{checked}. Nothing else was checked" if compared else "no property could be checked"
+        checked = (
+            f"{checked}. Nothing else was checked" if compared or self.findings else "no property could be checked"
+        )
         count, known = len(log.lines), sum(line.message is not None for line in log.lines)
         self.result = f"{log.form}, {count:,} {'line' if count == 1 else 'lines'}, {known:,} recognised: {checked}"
         servers = log.by_server
@@ -90,10 +97,25 @@ class Summary:
         self.sections = [section for section in sections if section.entries]
 
     def _compare(self) -> int:
-        """Find two leaders of a term and two votes of a server in it. Return how many lines could have disagreed."""
+        """Find lost state, two leaders of a term and two votes in it. Return how many lines could have disagreed."""
         log, lines = self._log, self._log.lines
         doubt = "these lines may belong to different Raft groups" if OTHER_LINES in log.title else ""
-        if step := next(impossible_steps(lines), None):
+        evidence = GroupEvidence(lines, log.members)
+        losses = [each for each in self._losses if evidence.is_one_server(each.before, each.line)]
+        for each in losses[:MAX_EVENTS]:
+            place, says = log.files.place(each.line.number), f"{each.line.server} {each.says}"
+            if each.has_led and not doubt and int(each.line.values["term"]) > 1:
+                self.findings.append(f"{place}: monotonic_term: {says}. See also {log.cite(each.before)}.")
+            else:
+                self.notes.append(f"{place}: {says} (see also {log.cite(each.before)})")
+        # etcd prints its role, with the term that it has read, just before its start.
+        explained = {(each.line.server, each.line.values.get("term")) for each in losses}
+        steps = (
+            (before, line)
+            for before, line in impossible_steps(lines)
+            if (line.server, line.values["term"]) not in explained or int(line.values["term"]) <= 1
+        )
+        if step := next(steps, None):
             before, line = step
             term, earlier = int(line.values["term"]), int(before.values["term"])
             says = f"{log.files.place(line.number)}: {line.server} prints term {term}"
@@ -105,7 +127,6 @@ class Summary:
                 doubt = "the log may mix several Raft groups, or a server's data was replaced"
                 self.notes.append(f"{says} in a line that can't follow {log.cite(before)}, so {doubt}")
         contradictions, compared = find_contradictions(lines)
-        evidence = GroupEvidence(lines if contradictions else [], log.members)
         for each in contradictions:
             place, other = log.files.place(each.second.number), log.cite(each.first)
             if reason := doubt or evidence.find_doubt(each):

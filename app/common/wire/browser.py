@@ -190,7 +190,7 @@ class Explain(BrowserFrame):
 
     With `index`, the answers are about that server's entry. With `client`, they are about its request, which begins or
     ends in the step. Both describe the position `now` if it is later. With `is_stall`, the answer has the faults behind
-    a lack of progress.
+    a lack of progress. With `server` and `now`, the first answer is about the votes or confirmations that it counts.
     """
 
     type: Literal["explain"]

@@ -57,13 +57,15 @@ export const subjectAt = (position, server = null) => ({
 
 /**
  * Return what to ask about a selected event. What has become of a client's request depends on the playhead's position.
- * An action that is asked about with `now` also gets the answer about what followed from it.
- * @param {{position: number, server?: string, client?: string, asksEffects?: boolean}} event
+ * An action that is asked about with `now` also gets the answer about what followed from it, and a server
+ * the answer about what it is counting.
+ * @param {{position: number, server?: string, client?: string, asksEffects?: boolean, isCount?: boolean}} event
  * @param {Step|null} step
  * @param {number} now
  * @returns {WhySubject}
  */
-export function subjectOfEvent({ position, server, client = "", asksEffects }, step, now) {
+export function subjectOfEvent({ position, server, client = "", asksEffects, isCount }, step, now) {
+  if (isCount) return { ...subjectAt(position, server), now: position };
   const isRequest = step?.events.some(({ kind }) => kind === "ClientInvoked" || kind === "ClientCompleted");
   const asOf = isRequest ? now : asksEffects || isByHand(step) ? position : 0;
   return { ...subjectAt(position, server), client, now: server ? 0 : asOf };

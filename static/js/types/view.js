@@ -13,7 +13,7 @@
  *   {kind: "server", id: string} | {kind: "link", id: string} | {kind: "message", id: string} |
  *   {kind: "entry", id: string, server: string, index: number} |
  *   {kind: "event", id: string, position: number, server?: string, client?: string, isSending?: boolean,
- *     asksEffects?: boolean}
+ *     asksEffects?: boolean, isCount?: boolean}
  * )} Selection
  */
 

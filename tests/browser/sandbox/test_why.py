@@ -228,3 +228,13 @@ def test_a_lessons_why_tab_names_the_changed_rule_at_the_end_of_its_step(page, s
     lab = Lab(page).open(f"{server.url}/lab?lesson=the-raft-algorithm&scenario=the-election-restriction")
     read_on(lab, steps=1)
     expect(lab.inspect("Why").locator(".why-answer")).to_contain_text("voted for S4, under the changed rule")
+
+
+def test_why_beside_a_count_explains_the_count(page, server):
+    lost = "server S2 term=1 voted_for=S3; server S3 log=1; timeout S1; run 3s"
+    lab = Lab(page).enter(server.url, f"cluster S1 S2 S3 timing=classroom timers=manual; {lost}")
+    why = lab.inspector.get_by_role("tabpanel", name="Why")
+    expect(lab.headline).to_contain_text("S1 has 1 of the 2 votes it needs.")
+    lab.headline.locator("..").get_by_role("button", name="Why?", exact=True).click()
+    expect(why.get_by_role("heading", level=2)).to_have_text("Why hasn't S1 won?")
+    expect(why).to_contain_text(re.compile("S3 refused.*S2 refused.*S1 can't win term 1"))

@@ -12,6 +12,11 @@ import { spellWrite } from "../../raft/commands.js";
 import { fullText } from "../logs/model.js";
 
 /**
+ * A sentence, and the server whose count it gives. `index` is that of the entry whose copies are counted.
+ * @typedef {{says: string, server: string, index?: number}} Count
+ */
+
+/**
  * Name an entry in a sentence.
  * @param {import("../../generated/state.js").Entry} entry
  */
@@ -48,19 +53,22 @@ function countVotes(state, asker) {
   const { circles } = election(state, asker);
   if (isLost || !isShort(circles) || votersWho(circles, "yes", "no").every((id) => id === asker)) return null;
   if (circles.length > 1) {
-    return describeJoint(asker, role === "candidate" ? t("its election") : t("its pre-vote"), circles);
+    const goal = role === "candidate" ? t("its election") : t("its pre-vote");
+    return { says: describeJoint(asker, goal, circles), server: asker };
   }
   const [{ needed }] = circles;
   if (role === "pre_candidate") {
-    return t("{id} has {yes} of the {needed} pre-votes it needs.", { id: asker, yes: circles[0].yes, needed });
+    const says = t("{id} has {yes} of the {needed} pre-votes it needs.", { id: asker, yes: circles[0].yes, needed });
+    return { says, server: asker };
   }
   const rivals = servers.filter(([, server]) => server.role === role).map(([id]) => election(state, id))
     .filter((one) => one.circles.length === 1 && one.circles[0].needed === needed);
   const yes = Math.max(...rivals.map((one) => one.circles[0].yes));
   const ids = rivals.filter((one) => one.circles[0].yes === yes).map((one) => one.asker);
-  return ids.length > 1
+  const says = ids.length > 1
     ? t("{ids} each have {yes} of the {needed} votes they need.", { ids: list(ids), yes, needed })
     : t("{id} has {yes} of the {needed} votes it needs.", { id: ids[0], yes, needed });
+  return { says, server: ids[0] };
 }
 
 /**
@@ -79,17 +87,18 @@ function countCopies(state, id) {
   const isWaiting = votersWho(circles, "yes").every((one) => one === id) && votersWho(circles, "wait").length > 0;
   if (circles.length === 0 || isWaiting) return null;
   const what = entry.kind === "configuration" ? describeChange(state, id, entry.index) : nameEntry(entry);
+  const count = (/** @type {string} */ says) => ({ says, server: id, index: entry.index });
   if (blocked) {
     return isShort(circles) || entry.index <= committedIndex(state)
       ? null
-      : t("A majority has stored {what}, but {id} can't commit it by counting copies.", { id, what });
+      : count(t("A majority has stored {what}, but {id} can't commit it by counting copies.", { id, what }));
   }
-  if (circles.length > 1) return describeJoint(id, what, circles);
+  if (circles.length > 1) return count(describeJoint(id, what, circles));
   const [{ yes, needed, stands }] = circles;
   const values = { id, what, yes, needed, voters: stands.size };
   return yes === 1
-    ? t("As far as {id} knows, 1 of {voters} has stored {what}. It needs {needed}.", values)
-    : t("As far as {id} knows, {yes} of {voters} have stored {what}. It needs {needed}.", values);
+    ? count(t("As far as {id} knows, 1 of {voters} has stored {what}. It needs {needed}.", values))
+    : count(t("As far as {id} knows, {yes} of {voters} have stored {what}. It needs {needed}.", values));
 }
 
 /**
@@ -99,9 +108,10 @@ function countCopies(state, id) {
 function countConfirmations(state, id) {
   const circles = confirming(state, id)?.circles ?? [];
   if (!isShort(circles)) return null;
-  if (circles.length > 1) return describeJoint(id, t("the read"), circles);
+  if (circles.length > 1) return { says: describeJoint(id, t("the read"), circles), server: id };
   const [{ yes, needed }] = circles;
-  return t("{id} has {yes} of the {needed} confirmations it needs for the read.", { id, yes, needed });
+  const says = t("{id} has {yes} of the {needed} confirmations it needs for the read.", { id, yes, needed });
+  return { says, server: id };
 }
 
 /**
@@ -109,6 +119,7 @@ function countConfirmations(state, id) {
  * to count.
  * @param {Event} event
  * @param {State} state
+ * @returns {Count|null}
  */
 export function describeCount(event, state) {
   const id = event.kind === "EntriesRejected" ? event.leader : "server" in event ? event.server ?? "" : "";

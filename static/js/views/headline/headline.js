@@ -18,7 +18,7 @@ import { describeAftermath, describeAlarm, harmNews, keptNews } from "./alarm.js
 import { createNewsFinder } from "./news.js";
 import { describeSituation, isTrouble } from "./situation.js";
 import { describeOutcome, timingLines } from "./timing_lines.js";
-import { chooseWhyLink, isBeaten } from "./why_link.js";
+import { askAboutCount, chooseWhyLink, isBeaten } from "./why_link.js";
 
 /**
  * The sizes of the type, relative to the usual one, that are tried until both lines fit. The style sheet has a minimum.
@@ -118,10 +118,12 @@ export function createHeadline(root, send, announce) {
   let drawn = null;
   /** The position on the screen once an attack has beaten the learner's rule, or else 0. */
   let attackEnd = 0;
+  let position = 0;
 
   function explain() {
     if (kept) return askWhy({ position: kept.position }, send);
     if (!shown) return;
+    if (shown.counter && !attackEnd) return askAboutCount(shown.counter, position, send);
     if (attackEnd) send({ type: "show_inspector" });
     askWhy(shown.request ?? { position: attackEnd && !shown.alarming ? attackEnd : shown.position }, send);
   }
@@ -212,6 +214,7 @@ export function createHeadline(root, send, announce) {
       if (shown && verdict?.isHarm && verdict.position !== kept?.position) announce(verdict.says);
       [kept, shown] = [verdict, nextNews(vm)];
       situation = nextSituation(vm, vm.state);
+      position = vm.position;
       attackEnd = isBeaten(vm) ? vm.position : 0;
       const alarm = !kept && describeAlarm(vm, vm.state, shown);
       const second = kept ? describeAftermath(vm, kept, shown, situation) : situation;

@@ -30,6 +30,7 @@ import { describePrompt } from "./prompt.js";
  * @property {boolean} [isHarm] whether it reports harm to a client
  * @property {boolean} [isKept] whether it stays until the user dismisses it
  * @property {boolean} [isCount] whether it counts towards a majority
+ * @property {{server: string, index?: number}} [counter] the server whose count it is about, and the counted entry
  */
 
 /**
@@ -320,7 +321,7 @@ export function createNewsFinder() {
   const fold = createFold(() => beginIndex(origin), takeStep);
   /**
    * The last sentence, which needs the states around its step.
-   * @type {{key: unknown[], item: Item|null, says: string, isCount?: boolean}}
+   * @type {{key: unknown[], item: Item|null, says: string, isCount?: boolean, counter?: News["counter"]}}
    */
   let found = { key: [], item: null, says: "" };
 
@@ -335,7 +336,7 @@ export function createNewsFinder() {
       const { step, event } = item;
       if (event && step.position <= setUpEnd && setUpEnd <= run.position) break;
       const count = event && mayCount && run.state && describeCount(event, run.state);
-      if (count) return { item, says: count, isCount: true };
+      if (count) return { item, says: count.says, isCount: true, counter: count };
       // A violation would give away the answer to the step's question.
       const isHidden = run.awaitsAnswer || step.position <= (run.dismissedAt ?? 0);
       const says = !event && isHidden ? null : describeItem(item, run);
@@ -367,7 +368,7 @@ export function createNewsFinder() {
     if (key.some((part, at) => part !== found.key[at])) {
       found = { key, ...search(items.slice(Math.max(0, count - MAX_TRIES), count).reverse(), run) };
     }
-    const { item, says, isCount } = found;
+    const { item, says, isCount, counter } = found;
     const step = run.stepping && (isCount || item?.step.position !== run.position)
       ? stepAt(run.steps, run.position)
       : null;
@@ -376,11 +377,11 @@ export function createNewsFinder() {
       return { says: said, position: step.position, alarming: false };
     }
     if (!item) return { says: describeStart(run.state), position: 0, alarming: false };
-    if (isCount) return { says, position: item.step.position, alarming: false, isCount };
+    if (isCount) return { says, position: item.step.position, alarming: false, isCount, counter };
     // The later elections of a candidate that cannot win are left out, so the sentence must not name a term.
     if (item.event?.kind === "ElectionStarted" && isStandingAgain(item.event, run.state)) {
       const again = t("{id} keeps asking for votes.", { id: item.event.server });
-      return { says: again, position: item.step.position, alarming: false };
+      return { says: again, position: item.step.position, alarming: false, counter: { server: item.event.server } };
     }
     const { position } = item.step;
     if (item.event === null) {

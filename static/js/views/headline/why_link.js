@@ -1,7 +1,7 @@
 // Chooses the one question that is offered above the cluster.
 
 /** @import { State } from "../../generated/state.js" */
-/** @import { ViewModel } from "../../types/view.js" */
+/** @import { Send, ViewModel } from "../../types/view.js" */
 /** @import { News } from "./news.js" */
 
 import { isUnsafe } from "../../raft/properties.js";
@@ -49,4 +49,21 @@ export function chooseWhyLink(vm, state, news, hasRoom) {
   if (verdict) return { about: "violation", label: t("Why is safety broken?"), position: verdict.position };
   const id = mayAsk && !vm.playing && findLaggard(state);
   return id ? { about: "diagnosis", label: t("Why is {id} behind?", { id }) } : aboutNews;
+}
+
+/**
+ * Open the Why tab for a count as it stands at a position, and not for the step that last changed it.
+ * @param {{server: string, index?: number}} counter
+ * @param {number} position
+ * @param {Send} send
+ */
+export function askAboutCount({ server, index }, position, send) {
+  send({
+    type: "select",
+    selection: index
+      ? { kind: "entry", id: `${server}:${index}`, server, index }
+      : { kind: "event", id: String(position), position, server, isCount: true },
+  });
+  send({ type: "tab", tab: "why" });
+  send({ type: "panel", panel: "why" });
 }

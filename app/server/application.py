@@ -43,6 +43,7 @@ from app.lab.routes.reference import reference_router
 from app.lab.routes.room_socket import socket_router
 from app.lab.routes.saved_work import saved_work_router
 from app.lab.routes.scenario_pages import scenario_pages_router
+from app.lab.routes.setups import setups_router
 from app.lab.routes.starting_states import starting_states_router
 from app.lab.saving.progress_copies import ProgressCopies
 from app.learning.lessons import Library
@@ -269,6 +270,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield pages_router(context)
     yield home_cluster_router(context)
     yield starting_states_router(context)
+    yield setups_router(context)
     yield design_attacks_router(context)
     yield handbook_router(context)
     yield handbook_figures_router(context)

@@ -22,6 +22,7 @@ from app.lab.routes.pages import add_error_handlers
 from app.lab.routes.practice import practice_router
 from app.lab.routes.room_socket import socket_router
 from app.lab.routes.saved_work import saved_work_router
+from app.lab.routes.setups import setups_router
 from app.lab.routes.starting_states import starting_states_router
 from app.learning.lessons import Catalogue, Library
 from app.site.openings import RoomsWithOpenings
@@ -44,6 +45,7 @@ ROUTERS: Final[tuple[CreateRouter, ...]] = (
     saved_work_router,
     socket_router,
     practice_router,
+    setups_router,
     starting_states_router,
     design_attacks_router,
     handbook_router,

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { BadLink, decodeShareLink, fragmentOf } from "../../static/js/room/share.js";
-import { clusterLine, ownTimeout, sandbox, stability, withOwnTimeout } from "../../static/js/views/side/cluster.js";
+import { clusterLine, ownTimeout, sandbox, withOwnTimeout } from "../../static/js/views/side/cluster.js";
 import { TIMINGS } from "../../static/js/generated/settings.js";
 
 Deno.test("a script and position survive a round trip through a link", async () => {
@@ -79,19 +79,6 @@ Deno.test("the cluster line lists only settings that differ from the preset", ()
     }),
     "cluster S1 S2 S3 seed=7 latency=0us..1500ms heartbeat=25ms loss=5% pre_vote=on noop=off snapshot_every=10",
   );
-});
-
-Deno.test("timing is steady when broadcast time is under a tenth of the timeout, and presets are fair", () => {
-  for (const times of Object.values(TIMINGS)) assert.equal(stability(times).verdict, "fair");
-  const { verdict, broadcast_us, ratio } = stability({
-    election_timeout: [150_000, 300_000],
-    heartbeat: 50_000,
-    latency: [1_000, 5_000],
-    fsync: [0, 2_000],
-  });
-  assert.deepEqual([verdict, broadcast_us, Math.round(ratio)], ["steady", 7_000, 21]);
-  assert.equal(stability({ ...TIMINGS.lan, latency: [50_000, 90_000] }).verdict, "slow");
-  assert.equal(stability({ ...TIMINGS.lan, heartbeat: 200_000 }).verdict, "deaf");
 });
 
 Deno.test("a server's own timeout is added to its line of script, changed and removed", () => {

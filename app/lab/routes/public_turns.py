@@ -8,7 +8,7 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from app.lab.live.turns import wait_for_turn
 
 _PUBLIC_JOB: Final = re.compile(
-    r"/api/rooms(?:$|/[^/]+/)|/api/(?:practice|proofs|imports|tables|starting-states|handbook)\b|/imports/"
+    r"/api/rooms(?:$|/[^/]+/)|/api/(?:practice|proofs|imports|tables|setups|starting-states|handbook)\b|/imports/"
 )
 
 

@@ -1,6 +1,4 @@
-// Converts cluster settings to a line of script, and checks whether their timing allows a stable leader (paper 5.6). No DOM access.
-
-/** @import { Times } from "../../generated/settings.js" */
+// Converts cluster settings to a line of script. No DOM access.
 
 import { SWITCHES, TIMINGS } from "../../generated/settings.js";
 
@@ -97,20 +95,4 @@ export function withOwnTimeout(script, id, typed) {
     (_, before) => value ? `${before} election_timeout=${value}` : before,
   );
   return changed.replace(new RegExp(`\\nserver ${id}$`, "m"), "");
-}
-
-/** @typedef {"steady"|"fair"|"slow"|"deaf"} Stability */
-
-/**
- * Estimate whether an elected leader will last. The mean broadcast time must be well below the election timeout (paper
- * 5.6).
- * @param {Times} times
- * @returns {{broadcast_us: number, ratio: number, verdict: Stability}}
- */
-export function stability({ election_timeout: [least], heartbeat, latency, fsync }) {
-  // One round trip plus one fsync, both at their mean.
-  const broadcast_us = latency[0] + latency[1] + (fsync[0] + fsync[1]) / 2;
-  const ratio = least / broadcast_us;
-  const verdict = heartbeat + latency[1] >= least ? "deaf" : ratio >= 10 ? "steady" : ratio >= 2 ? "fair" : "slow";
-  return { broadcast_us, ratio, verdict };
 }

@@ -3,25 +3,19 @@
 /** @import { Send, View } from "../../types/view.js" */
 /** @import { Cluster } from "./cluster.js" */
 
+import { ask } from "../../api/client.js";
 import { formatDuration } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { button, iconButton } from "../../page/buttons.js";
 import { html, live, render } from "../../page/html.js";
 import { SWITCHES, TIMINGS } from "../../generated/settings.js";
-import { clusterLine, ownTimeout, sandbox, stability, withOwnTimeout } from "./cluster.js";
+import { clusterLine, ownTimeout, sandbox, withOwnTimeout } from "./cluster.js";
 
 /** @type {Record<string, string>} */
 const TIMING_LABELS = {
   lan: t("Local network"),
   wan: t("Between regions"),
   classroom: t("Classroom, slow enough to watch"),
-};
-
-const VERDICT_TEXTS = {
-  steady: t("Steady: leaders are stable, and votes rarely split."),
-  fair: t("Fair: leaders are stable, but votes sometimes split. §5.6 recommends a factor of ten."),
-  slow: t("Unstable: timers expire before votes can arrive. §5.6 recommends a factor of ten."),
-  deaf: t("Leaders don't last: heartbeats arrive too late to reset the timers."),
 };
 
 const MS = 1_000;
@@ -44,6 +38,17 @@ const LOWER_BOUND_RATIO = 0.4;
  * @returns {[number, number]}
  */
 const upTo = (longest) => [Math.round(longest * LOWER_BOUND_RATIO), longest];
+
+/**
+ * The server's verdict on the script, unless that is invalid, and its message for each invalid timeout field.
+ * @typedef {{stability: {verdict: string, says: string, reason: string}|null, problems: Record<string, string>}} Judged
+ */
+
+/** @type {Judged} */
+const NOT_JUDGED = { stability: null, problems: {} };
+/** The length of the longest script that is judged, which fits the limit in app/lab/routes/setups.py. */
+const MAX_JUDGED = 2_000;
+const MAX_SEED = 2 ** 31;
 
 /** @typedef {(changes: Partial<Cluster>) => void} Change */
 
@@ -112,14 +117,15 @@ function timingFields({ timing, election_timeout: [least, longest], heartbeat, l
  * @param {number} servers
  * @param {string} script
  * @param {(script: string) => void} setScript
+ * @param {Judged["problems"]} problems
  */
-function ownTimeoutFields(servers, script, setScript) {
+function ownTimeoutFields(servers, script, setScript, problems) {
   const fields = STOPS.servers.slice(0, servers).map((number) => {
     const id = `S${number}`;
     const set = withValue((text) => setScript(withOwnTimeout(script, id, text)));
     return html`
       <label>${id}<input class="input mono" aria-label="${t("{id}'s election timeout", { id })}"
-        .value="${live(ownTimeout(script, id))}" @change="${set}"></label>
+        aria-invalid="${String(id in problems)}" .value="${live(ownTimeout(script, id))}" @change="${set}"></label>
     `;
   });
   return html`
@@ -131,19 +137,13 @@ function ownTimeoutFields(servers, script, setScript) {
   `;
 }
 
-/** @param {Cluster} cluster */
-function stabilityNote(cluster) {
-  const { broadcast_us, ratio, verdict } = stability(cluster);
-  const reason = t("A round of messages takes about {duration}; the shortest timeout is {ratio} times that.", {
-    duration: formatDuration(broadcast_us),
-    ratio: Number(ratio.toFixed(1)),
-  });
-  return html`
-    <div class="stability" role="status" data-verdict="${verdict}">
-      <b>${VERDICT_TEXTS[verdict]}</b><span>${reason}</span>
+/** @param {Judged} judged */
+const stabilityNote = ({ stability }) =>
+  html`
+    <div class="stability" role="status" data-verdict="${stability?.verdict ?? ""}">
+      <b>${stability?.says}</b><span>${stability?.reason}</span>
     </div>
   `;
-}
 
 /**
  * @param {Cluster} cluster
@@ -170,13 +170,13 @@ function optionFields({ on, loss, duplicate, snapshot_every, seed }, change) {
       (snapshot_every) => change({ snapshot_every }),
     ),
   ];
-  const setSeed = withValue((text) => change({ seed: Math.max(0, Math.floor(Number(text)) || 0) }));
+  const setSeed = withValue((text) => change({ seed: Math.min(MAX_SEED, Math.max(0, Math.floor(Number(text)) || 0)) }));
   return html`
     ${checkboxes}${dials}
     <div class="dial">
       <label class="seed">
         <span>${t("Seed")}</span>
-        <input class="input num" type="number" min="0" max="${2 ** 31}" step="1" .value="${live(
+        <input class="input num" type="number" min="0" max="${MAX_SEED}" step="1" .value="${live(
           String(seed),
         )}" @change="${setSeed}">
       </label>
@@ -195,6 +195,22 @@ export function createSetup(root, send) {
   let script = `${clusterLine(cluster)}\n`;
   let isStarting = false;
   let error = "";
+  let judged = NOT_JUDGED;
+  let isJudging = false;
+
+  /** Ask for the verdict on the script. While a slider is dragged, only one request is under way. */
+  async function judge() {
+    if (isJudging) return;
+    isJudging = true;
+    const asked = script;
+    const fields = STOPS.servers.map((number) => [`S${number}`, ownTimeout(asked, `S${number}`)]);
+    const body = { script: asked, own_timeouts: Object.fromEntries(fields.filter(([, text]) => text)) };
+    // The verdict is only advice, so the form works without it.
+    judged = script.length > MAX_JUDGED ? NOT_JUDGED : await ask("POST", "/setups", body).catch(() => NOT_JUDGED);
+    isJudging = false;
+    draw();
+    if (asked !== script) judge();
+  }
 
   /** @type {Change} */
   function change(changes) {
@@ -203,13 +219,14 @@ export function createSetup(root, send) {
     // Replace the `cluster` line, even if the user edited it, and keep any lines they added.
     script = [clusterLine(cluster), ...(first.startsWith("cluster") ? rest : [])].join("\n");
     for (const removed of STOPS.servers.slice(cluster.servers)) script = withOwnTimeout(script, `S${removed}`, "");
-    draw();
+    setScript(script);
   }
 
   /** @param {string} text */
   function setScript(text) {
-    script = text;
+    [script, error] = [text, ""];
     draw();
+    judge();
   }
 
   /** @param {string} says */
@@ -232,8 +249,8 @@ export function createSetup(root, send) {
             <p class="narr">${t("Choose one and start. Your current cluster is kept. Use Back to return to it.")}</p>
             ${dial(t("Servers"), STOPS.servers, cluster.servers, String, (servers) => change({ servers }))}
             ${timingFields(cluster, change)}
-            ${stabilityNote(cluster)}
-            ${ownTimeoutFields(cluster.servers, script, setScript)}
+            ${stabilityNote(judged)}
+            ${ownTimeoutFields(cluster.servers, script, setScript, judged.problems)}
             <h2 class="lh">${t("Options")}</h2>
             ${optionFields(cluster, change)}
             <h2 class="lh">${t("As Raft script")}</h2>
@@ -243,14 +260,14 @@ export function createSetup(root, send) {
         @input="${withValue(setScript)}"></textarea>
             <p class="faint">${tip}</p>
       <div class="sideacts start">
-      <p class="wrong" role="alert">${error || null}</p>
+      <p class="wrong" role="alert">${Object.values(judged.problems).join(" ") || error || null}</p>
               ${button(t("Start it"), start, { look: "primary", icon: "play", disabled: isStarting })}
       </div>
     `;
     render(form, root);
   }
 
-  draw();
+  setScript(script);
   // The form does not depend on the current cluster.
   return { update() {} };
 }

@@ -1,7 +1,6 @@
 """A run in which one action happens at another time, while the other actions keep theirs."""
 
 from collections.abc import Iterator, Sequence
-from copy import copy
 from typing import TYPE_CHECKING
 
 from raft_core.analysis.reruns.other_run import OtherRun
@@ -31,12 +30,8 @@ class MovedRun(OtherRun):
 
     def copy(self) -> "Self":
         """Return a run that continues independently from the end of this one."""
-        twin, session = copy(self), self.run.session.copy()
-        branch = session.fork(self.run.branch, self.run.branch.last_position)
-        session.plan(branch, [], "")
-        twin.run = Run(session, branch, self.run.status.fork(session.world(branch)))
-        twin.impossible, twin.repeated, twin._later = self.impossible[:], self.repeated.copy(), self._later[:]
-        twin._serials, twin._requests = self._serials.copy(), self._requests.copy()
+        twin = super().copy()
+        twin.repeated = self.repeated.copy()
         return twin
 
     def play_until(self, time_us: int) -> Iterator[Step]:

@@ -1,6 +1,7 @@
 """A run that differs from the original in one thing: an action is left out, or Raft's rules are restored."""
 
 from collections.abc import Iterator, Sequence
+from copy import copy
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
@@ -31,11 +32,8 @@ class OtherRun:
     """
 
     def __init__(self, original: Run, position: int, later: list[Recorded]) -> None:
-        session = original.session.copy()
-        branch = session.fork(original.branch, position)
-        session.plan(branch, [], "")
         self.original = original
-        self.run = Run(session, branch, original.status.fork(session.world(branch)))
+        self.run = original.fork(position)
         self.impossible: list[int] = []
         self.refusals: frozenset[str] = frozenset()
         self.fork_position = position
@@ -73,6 +71,14 @@ class OtherRun:
         other = cls(original, position, later)
         other._intervene(SetSetting((("variant", _leave_out(original.world(position).settings.variant, only)),)))
         return other
+
+    def copy(self) -> "Self":
+        """Return a run that continues independently from the end of this one."""
+        twin = copy(self)
+        twin.run = self.run.fork(self.run.branch.last_position)
+        twin.impossible, twin._later = self.impossible[:], self._later[:]
+        twin._serials, twin._requests = self._serials.copy(), self._requests.copy()
+        return twin
 
     def repeat(self, last: int, until_us: int) -> Iterator[Step]:
         """Repeat the original's actions up to a position at their times, and continue until a time of the original."""

@@ -31,6 +31,13 @@ class Run:
             status.add(world, step, checks)
         return cls(session, branch, status)
 
+    def fork(self, position: int) -> "Run":
+        """Return a run that ends at a position, without scheduled actions. Neither run sees the other's later steps."""
+        session = self.session.copy()
+        branch = session.fork(self.branch, position)
+        session.plan(branch, [], "")
+        return Run(session, branch, self.status.fork(session.world(branch)))
+
     @property
     def checks(self) -> Checks:
         """The checkers at the end of the branch."""

@@ -11,7 +11,7 @@ from tests.browser.axe import violations_in_both_themes
 from tests.browser.lab import Lab
 from tests.browser.windows import LARGE, SMALL
 
-CUT = (Path(__file__).parents[2] / "timing" / "cut-too-late.raft").read_text(encoding="utf-8")
+CUT = (Path(__file__).parents[2] / "analysis" / "sweep" / "cut-too-late.raft").read_text(encoding="utf-8")
 START = "cluster S1 S2 S3 S4 S5 seed=3 timing=classroom; timeout S1; run 3s; "
 
 

@@ -67,7 +67,7 @@ def _play(options: str, events: int) -> Run:
 
 def _time_answers(run: Run, subject: Subject) -> list[float]:
     """Return the milliseconds that a subject's answers take without any cache, or nothing if it has none."""
-    run.explained.clear()
+    run.cache.clear()
     gc.collect(0)
     began = process_time()
     answers = finish(find_answers(run, subject))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import reprlib
 from typing import Annotated, Any, Final, Literal, get_args
 
 import orjson
@@ -334,10 +335,18 @@ class CancelSearch(BrowserFrame):
     type: Literal["cancel_search"]
 
 
+class CancelRequest(BrowserFrame):
+    """Stop the analysis that the request `number` has asked for. It gets no reply, unless that is on its way."""
+
+    type: Literal["cancel_request"]
+    number: Request
+
+
 class Sync(BrowserFrame):
     """Ask for an `accepted` frame that arrives after all the effects of the earlier frames.
 
-    Other replies overtake the steps, questions and changes of pace that their request causes.
+    Other replies overtake the steps, questions and changes of pace that their request causes. An analysis has no
+    effects, so its reply may come later.
     """
 
     type: Literal["sync"]
@@ -373,8 +382,12 @@ AnyBrowserFrame = (
     | Answer
     | FindBreak
     | CancelSearch
+    | CancelRequest
     | Sync
 )
+AnalysisRequest = Explain | Preview | Diagnose | JudgeGoal | FindNearMiss | SweepAction | PreviewMove
+"""The frames that change nothing and may take long. Each is about the run as the earlier frames have left it, and the
+later frames do not wait for its reply."""
 
 BROWSER_FRAMES: Final[tuple[type[BrowserFrame], ...]] = get_args(AnyBrowserFrame)
 BROWSER_UNION: Final[TypeAdapter[AnyBrowserFrame]] = TypeAdapter(
@@ -400,9 +413,9 @@ def read_frame(text: str | bytes, max_bytes: int) -> AnyBrowserFrame:
     number = request if isinstance(request, int) and not isinstance(request, bool) else None
     kind = document.get("type")
     if not isinstance(kind, str) or kind not in _BY_TYPE:
-        said = (
-            Errors.frame_without_type() if "type" not in document else Errors.unknown_frame_type(repr(str(kind)[:40]))
-        )
+        # `str` would exceed the recursion limit for a deeply nested value.
+        shown = kind if isinstance(kind, str) else reprlib.repr(kind)
+        said = Errors.unknown_frame_type(repr(shown[:40])) if "type" in document else Errors.frame_without_type()
         raise RequestError("unknown_type", said, where="type", legal=list(_BY_TYPE), request=number)
     try:
         return BROWSER_UNION.validate_python(document)

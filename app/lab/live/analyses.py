@@ -1,62 +1,93 @@
-"""Computations that advance only while a viewer asks for them, so that nothing runs for a page that was closed."""
+"""A room's analyses, which all viewers share and which advance only while a viewer waits for them.
+
+No analysis has a task of its own. The tasks that wait for it run its slices, so cancelling the last of them stops it.
+"""
 
 import asyncio
-from collections import OrderedDict
-from collections.abc import Hashable
+from collections import OrderedDict, defaultdict
+from collections.abc import Awaitable, Callable, Hashable
 from math import inf
 from time import monotonic
-from typing import Any, Final, cast
+from typing import Any, Final
 
-from app.lab.live.turns import wait_for_turn
-from raft_core.analysis.reruns.work import Work
+from app.lab.live.recording import SLICE_S
+from raft_core.analysis.reruns.work import SharedWork, Work
 
 IDLE_S: Final = 60.0
+"""The time after the last slice or question at which the analyses are dropped, since they take megabytes."""
+MAX_KEPT: Final = {"answer": 16, "sweep": 3, "moment": 4}
+"""The number of analyses of each kind that are kept, because a whole class asks what its presenter asks."""
 
 
-class SharedWork[T]:
-    """One computation, which any number of viewers can advance. `result` is None until it `is_complete`."""
+class Analysis[T]:
+    """One computation. It takes one turn at a time, however many tasks wait for it."""
 
-    def __init__(self, work: Work[T], slice_s: float) -> None:
-        self._work, self._slice_s = work, slice_s
-        self.result: T | None = None
-        self.is_complete = False
+    def __init__(self, work: Work[T], take_turn: Callable[[], Awaitable[None]]) -> None:
+        self.work, self._take_turn = SharedWork(work), take_turn
+        self._lock = asyncio.Lock()
 
-    async def advance(self, budget_s: float) -> None:
-        """Compute for about this long, or until the end. Even in a lecture, slices take turns with all other rooms."""
+    async def advance(self, budget_s: float = inf) -> None:
+        """Compute for about this long, or until the end."""
         end = monotonic() + budget_s
-        while not self.is_complete and monotonic() < end:
-            await wait_for_turn()
-            self._run_slice()
-
-    async def finish(self) -> T:
-        """Compute until the end, and return the result."""
-        await self.advance(inf)
-        return cast("T", self.result)
+        while not self.work.is_complete and monotonic() < end:
+            async with self._lock:
+                if not self.work.is_complete and monotonic() < end:
+                    await self._take_turn()
+                    self._run_slice()
 
     def _run_slice(self) -> None:
-        deadline = monotonic() + self._slice_s
-        try:
-            while not self.is_complete and monotonic() < deadline:
-                next(self._work)
-        except StopIteration as end:
-            self.result, self.is_complete = end.value, True
+        deadline = monotonic() + SLICE_S
+        for _ in self.work.join():
+            if monotonic() > deadline:
+                break
 
 
-class WorkCache:
-    """The computations that were asked for last. They take megabytes, so all are dropped once nobody asks any more."""
+class Analyses:
+    """The analyses that were asked for last.
 
-    def __init__(self, size: int, slice_s: float) -> None:
-        self._size, self._slice_s = size, slice_s
-        self._entries: OrderedDict[Hashable, SharedWork[Any]] = OrderedDict()
+    `harms` has the explanations of each branch's harms, which many answers share, and `kept` the branch of each other
+    run.
+    """
+
+    def __init__(self, give_way: Callable[[], Awaitable[None]]) -> None:
+        self._give_way = give_way
+        self._latest: dict[str, OrderedDict[Hashable, Analysis[Any]]] = defaultdict(OrderedDict)
         self._expiry: asyncio.TimerHandle | None = None
+        self.harms: dict[str, dict[Hashable, SharedWork[Any]]] = defaultdict(dict)
+        self.kept: dict[Hashable, str] = {}
 
-    def get[T](self, key: Hashable, work: Work[T]) -> SharedWork[T]:
-        """Return the computation for a key. If there is none, add `work` without starting it."""
-        found = self._entries.setdefault(key, SharedWork(work, self._slice_s))
-        self._entries.move_to_end(key)
-        if len(self._entries) > self._size:
-            self._entries.popitem(last=False)
+    def find[T](self, key: Hashable, work: Work[T], kind: str = "answer") -> Analysis[T]:
+        """Return the analysis for a key. If there is none, add `work` without starting it."""
+        latest = self._latest[kind]
+        found = latest.setdefault(key, self.create(work))
+        latest.move_to_end(key)
+        if len(latest) > MAX_KEPT[kind]:
+            latest.popitem(last=False)
+        self._postpone_expiry()
+        return found
+
+    async def get[T](self, key: Hashable, work: Work[T], kind: str = "answer") -> T:
+        """Wait for the result of the analysis that `find` returns."""
+        analysis = self.find(key, work, kind)
+        await analysis.advance()
+        return analysis.work.result
+
+    def create[T](self, work: Work[T]) -> Analysis[T]:
+        """Return an analysis that only its caller keeps."""
+        return Analysis(work, self._take_turn)
+
+    def clear(self) -> None:
+        """Drop everything but the finished explanations of harms. Tasks that are waiting still get their results."""
+        self._latest.clear()
+        for harms in self.harms.values():
+            for harm in [harm for harm, work in harms.items() if not work.is_complete]:
+                del harms[harm]
+
+    def _take_turn(self) -> Awaitable[None]:
+        self._postpone_expiry()
+        return self._give_way()
+
+    def _postpone_expiry(self) -> None:
         if self._expiry is not None:
             self._expiry.cancel()
-        self._expiry = asyncio.get_running_loop().call_later(IDLE_S, self._entries.clear)
-        return found
+        self._expiry = asyncio.get_running_loop().call_later(IDLE_S, self.clear)

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from app.common.languages import Words
 from app.common.wire.server import CauseAnswer
 from app.lab.live.room import Room
@@ -15,8 +17,10 @@ from raft_core.sim.timeline import Branch
 
 
 def run_of(room: Room, branch: Branch) -> Run:
-    """Return a room's branch with its status."""
-    return Run(room.session, branch, room.broadcast.stream(branch.id).status, room.answers.harms[branch.id])
+    """Return a room's branch as it is now, so that the room may go on while it is analysed."""
+    run = Run(room.session, branch, room.broadcast.stream(branch.id).status).fork(branch.last_position)
+    run.branch.now_us = branch.now_us
+    return replace(run, cache=room.answers.harms[branch.id])
 
 
 def is_withheld(room: Room, branch: Branch, position: int) -> bool:
@@ -31,13 +35,14 @@ async def list_answers(room: Room, branch: Branch, subject: Subject) -> list[Why
     """Answer the questions about a subject, unless they are withheld."""
     if is_withheld(room, branch, max(subject.position, subject.now)):
         return []
-    answers = await room.answers.get((branch.id, subject), find_answers(run_of(room, branch), subject))
-    if not _asks_for_effects(room, branch, subject):
+    run, has_effects = run_of(room, branch), _asks_for_effects(room, branch, subject)
+    answers = await room.answers.get((branch.id, subject), find_answers(run, subject))
+    if not has_effects:
         return answers
-    last = min(branch.last_position, subject.position + MAX_STEPS)
+    last = min(run.branch.last_position, subject.position + MAX_STEPS)
     # In a lesson, the future could be the answer to a question that is still to come.
-    looks_ahead = room.guide is None and last == branch.last_position
-    work = explain_effects(run_of(room, branch), subject.position, last, looks_ahead=looks_ahead)
+    looks_ahead = room.guide is None and last == run.branch.last_position
+    work = explain_effects(run, subject.position, last, looks_ahead=looks_ahead)
     return [*answers[: MAX_QUESTIONS - 1], await room.answers.get((branch.id, subject.position, last), work)]
 
 

@@ -54,10 +54,10 @@ async def near_miss_frame(room: Room, branch: Branch, frame: FindNearMiss) -> Ne
     records = room.session.timeline.recorded(branch)
     if room.guide is not None or not records or not _is_over(run, records[-1].time_us):
         return NearMiss(request=frame.request, is_complete=True, is_over=False)
-    search = room.sweeps.get((branch.id, goal, records[-1].position), find_near_miss(run, goal))
+    search = room.answers.find((branch.id, goal, records[-1].position), find_near_miss(run, goal), "sweep")
     await search.advance(BUDGET_S)
-    found = asdict(search.result) if search.result else {}
-    return NearMiss(request=frame.request, is_complete=search.is_complete, is_over=True, **found)
+    found = asdict(search.work.result) if search.work.result else {}
+    return NearMiss(request=frame.request, is_complete=search.work.is_complete, is_over=True, **found)
 
 
 def _is_over(run: Run, last_action_us: int) -> bool:

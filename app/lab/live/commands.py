@@ -110,10 +110,7 @@ async def handle_frame(room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> Se
     if viewer.role != "control" and not isinstance(frame, WATCHER_FRAMES):
         legal = [frame_type(kind) for kind in WATCHER_FRAMES]
         raise RequestError("watching", Errors.watching_only(), where="type", legal=legal)
-    if isinstance(frame, WATCHER_FRAMES):
-        # These compute earlier steps again, and frames that have already arrived are read without yielding.
-        await room.give_way()
-    else:
+    if not isinstance(frame, WATCHER_FRAMES):
         check_writable(room)
     if isinstance(frame, Asking):
         return await _answer_to(room, viewer, frame)
@@ -472,7 +469,6 @@ async def diagnose(room: Room, viewer: Viewer, frame: Diagnose) -> ServerFrame:
 
 async def judge_goal(room: Room, frame: JudgeGoal | FindNearMiss) -> ServerFrame:
     """Say whether a changed rule has done the harm that its challenge asks for, or how close it has come."""
-    await room.give_way()
     branch = room.broadcast.stream(frame.branch).branch
     if isinstance(frame, FindNearMiss):
         return await near_miss_frame(room, branch, frame)

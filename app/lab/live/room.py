@@ -37,13 +37,12 @@ from app.common.wire.server import (
 )
 from app.common.wire.server import Question as QuestionFrame
 from app.common.workers import Workers
-from app.lab.live.answer_cache import AnswerCache
+from app.lab.live.analyses import Analyses
 from app.lab.live.broadcast import Broadcast
 from app.lab.live.guide import Guide
 from app.lab.live.playback_clock import Because, Ending, PlaybackClock
 from app.lab.live.recording import GiveWay, header_of, script_of, trace_in_slices
 from app.lab.live.shared_runs import SharedRuns
-from app.lab.live.shared_work import WorkCache
 from app.lab.live.turns import wait_for_turn
 from app.lab.live.viewer import Role, Viewer
 from app.lab.saving.generations import Generations
@@ -74,7 +73,6 @@ KEPT_WORLDS: Final = 600
 Each takes about 5 KB with its step, and a server has hundreds of rooms. An older world is recomputed by replaying up to
 64 steps.
 """
-KEPT_SWEEPS: Final = 3
 
 
 @dataclass(slots=True, frozen=True)
@@ -162,8 +160,7 @@ class Room:
         self.log = NullRoomLog()
         self.standing: Standing | None = None
         self.generations = Generations()
-        self.answers = AnswerCache(self.give_way, SLICE_S)
-        self.sweeps = WorkCache(KEPT_SWEEPS, SLICE_S)
+        self.answers = Analyses(self._wait_for_analysis_turn)
         self.viewers: set[Viewer] = set()
         self.owner: RoomOwner | None = None
         self.seen_at = monotonic()
@@ -209,6 +206,8 @@ class Room:
             self.metrics.viewers.dec()
             self.seen_at = monotonic()
             self._count_viewers()
+            if not self.viewers:
+                self.answers.clear()
 
     def welcome(self, role: Role, words: Words = ENGLISH, life: str = "") -> Welcome:
         """Return the first frame to send to a viewer."""
@@ -337,6 +336,10 @@ class Room:
     async def give_way(self) -> None:
         """Yield to other tasks between two slices of work. Rooms outside a lecture or homework share their turns."""
         await (asyncio.sleep(0) if self.owner is not None else wait_for_turn())
+
+    async def _wait_for_analysis_turn(self) -> None:
+        """Wait behind all other work. Public rooms have their own group, so that they cannot slow down a class."""
+        await wait_for_turn("public analyses" if self.owner is None else "class analyses")
 
     def run_slice(self, until_us: int | None, stop: Callable[[Step], bool]) -> Ending:
         """Advance the active branch for at most `SLICE_S` seconds."""

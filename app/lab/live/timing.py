@@ -14,9 +14,9 @@ from app.common.wire.browser import MoveAction, PreviewMove, SweepAction
 from app.common.wire.server import Timing, TimingBand, TimingEvent, TimingRow, TimingSubject
 from app.lab.live import branching
 from app.lab.live.alternatives import copy_to_branch, end_keyframe
+from app.lab.live.analyses import Analysis
 from app.lab.live.answers import run_of
-from app.lab.live.room import SLICE_S, Room
-from app.lab.live.shared_work import SharedWork, WorkCache
+from app.lab.live.room import Room
 from app.learning.explain.causes import may_move_action
 from app.learning.explain.client_words import ClientWords
 from raft_core.analysis.reruns.moved_run import MovedRun
@@ -30,29 +30,27 @@ from raft_core.phrase import Phrase
 from raft_core.sim.timeline import Branch, Recorded
 
 BUDGET_S: Final = 0.1
-"""The time for which one request fills a sweep. The viewer's other frames wait that long."""
-KEPT_RUNS: Final = 4
-"""The number of moved runs that a sweep keeps, because a whole class asks for the one that its presenter shows."""
+"""The time for which one request fills a sweep. Its reply has the bands so far."""
 
 
 @dataclass(slots=True, frozen=True)
 class OpenSweep:
-    """A sweep with the subjects to choose from, the work that fills it, and its latest `runs`."""
+    """A sweep with the subjects to choose from, and the work that fills it."""
 
     sweep: Sweep
     subjects: list[SweepSubject]
-    filling: SharedWork[None]
-    runs: WorkCache
+    filling: Analysis[None]
 
 
 async def timing_frame(room: Room, branch: Branch, frame: SweepAction, words: Words) -> Timing:
     """Fill a sweep a little further, and return its bands."""
+    t = ClientWords(words, room.session.world(branch))
     opened = await _open(room, branch, frame)
     await opened.filling.advance(BUDGET_S)
-    sweep, t = opened.sweep, ClientWords(words, room.session.world(branch))
+    sweep = opened.sweep
     return Timing(
         request=frame.request,
-        is_complete=opened.filling.is_complete,
+        is_complete=opened.filling.work.is_complete,
         directive=sweep.gesture[-1].directive,
         time_us=sweep.gesture[0].time_us,
         subject=sweep.subject.position,
@@ -93,10 +91,10 @@ async def _open(room: Room, branch: Branch, frame: SweepAction | PreviewMove | M
     if room.guide is not None and not may_move_action(room.guide.progress(branch), gesture[-1].directive):
         raise RequestError("question_open", Errors.answer_before_other_run())
     key = branch.id, frame.action, frame.subject, frame.now
-    return await room.sweeps.get(key, _prepare(run, gesture, frame.subject)).finish()
+    return await room.answers.get(key, _prepare(room, run, gesture, frame.subject), "sweep")
 
 
-def _prepare(run: Run, gesture: list[Recorded], subject: int | None) -> Work[OpenSweep]:
+def _prepare(room: Room, run: Run, gesture: list[Recorded], subject: int | None) -> Work[OpenSweep]:
     subjects = yield from list_subjects(run, gesture[-1].position)
     sweep = Sweep(run, gesture, choose_subject(run, subjects, subject))
     filling = sweep.fill()
@@ -105,7 +103,7 @@ def _prepare(run: Run, gesture: list[Recorded], subject: int | None) -> Work[Ope
         if all(row.outcomes for row in sweep.rows):
             break
         yield
-    return OpenSweep(sweep, subjects, SharedWork(filling, SLICE_S), WorkCache(KEPT_RUNS, SLICE_S))
+    return OpenSweep(sweep, subjects, room.answers.create(filling))
 
 
 async def _play(room: Room, branch: Branch, frame: PreviewMove | MoveAction) -> tuple[Sweep, MovedRun]:
@@ -115,7 +113,7 @@ async def _play(room: Room, branch: Branch, frame: PreviewMove | MoveAction) -> 
     if not row.outcomes:
         raise RequestError("sweep_limit", Errors.too_much_to_repeat(), where="action")
     time_us = frame.time_us if frame.time_us is None else row.clamp(frame.time_us)
-    return sweep, await opened.runs.get((row, time_us), sweep.play(row, time_us)).finish()
+    return sweep, await room.answers.get((row, time_us), sweep.play(row, time_us), "moment")
 
 
 def _describe_row(row: BandRow, words: Words) -> TimingRow:

@@ -8,7 +8,8 @@ from __future__ import annotations
 
 import asyncio
 import sys
-from collections import deque
+from collections import OrderedDict, deque
+from collections.abc import Hashable
 from typing import Final
 
 LONG_S: Final = 0.02
@@ -21,17 +22,21 @@ SHORT_PAUSE_S: Final = 0.0 if sys.platform == "emscripten" else 0.001
 The static site needs none, and a browser would make it much longer.
 """
 
-_waiting: Final[dict[asyncio.AbstractEventLoop, deque[asyncio.Future[None]]]] = {}
-"""The queue of each event loop. It exists only while that loop has such computations."""
+_waiting: Final[dict[asyncio.AbstractEventLoop, OrderedDict[Hashable, deque[asyncio.Future[None]]]]] = {}
+"""The queue of each event loop, by group. It exists only while that loop has such computations."""
 
 
-async def wait_for_turn() -> None:
-    """Wait until the computations that asked earlier have each run a slice."""
+async def wait_for_turn(group: Hashable = None) -> None:
+    """Wait until the computations that asked earlier have each run a slice.
+
+    Those of one `group` share a place in the queue, so together they delay the others no more than one of them would.
+    """
     loop = asyncio.get_running_loop()
     if loop not in _waiting:
-        _waiting[loop] = deque()
+        _waiting[loop] = OrderedDict()
         loop.call_soon(_start_turn, loop)
-    _waiting[loop].append(turn := loop.create_future())
+    turn = loop.create_future()
+    _waiting[loop].setdefault(group or turn, deque()).append(turn)
     await turn
 
 
@@ -39,7 +44,10 @@ def _start_turn(loop: asyncio.AbstractEventLoop) -> None:
     if not _waiting[loop]:
         del _waiting[loop]
         return
-    turn = _waiting[loop].popleft()
+    group, turns = _waiting[loop].popitem(last=False)
+    turn = turns.popleft()
+    if turns:
+        _waiting[loop][group] = turns
     if not turn.cancelled():
         turn.set_result(None)
     loop.call_soon(_end_turn, loop, loop.time())

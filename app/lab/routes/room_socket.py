@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import asyncio
 import contextlib
 import logging
 from functools import partial
+from typing import Final
 
 from fastapi import APIRouter, WebSocket
 from starlette.responses import JSONResponse
@@ -14,11 +16,9 @@ from app.common.errors import RequestError
 from app.common.http.rate_limits import ConnectionCounter, address_of, too_many
 from app.common.http.websocket_frames import DIRECT
 from app.common.monitoring.logging_json import LOGGER
-from app.common.monitoring.metrics import Metrics
-from app.common.settings import Settings
 from app.common.texts import Errors, Legal
 from app.common.wire import PROTOCOL
-from app.common.wire.browser import Sync, read_frame
+from app.common.wire.browser import AnalysisRequest, AnyBrowserFrame, CancelRequest, Resume, Seek, Sync, read_frame
 from app.common.wire.server import Accepted
 from app.lab.context import LabContext
 from app.lab.live.commands import handle_frame
@@ -39,6 +39,9 @@ from app.lab.routes.connections import (
 )
 from app.storage import JournalError
 from app.storage.writing import read_only
+
+MAX_ANALYSES: Final = 8
+"""The number of analyses that one viewer may wait for. A page asks for fewer. With more, its frames wait."""
 
 
 def socket_router(context: LabContext) -> APIRouter:
@@ -84,7 +87,7 @@ def socket_router(context: LabContext) -> APIRouter:
             return
         log.info("viewer came", extra={"room": room.id, "role": role, "viewers": len(room.viewers)})
         try:
-            await _serve(websocket, room, viewer, settings, metrics)
+            await _serve(websocket, room, viewer)
         finally:
             room.leave(viewer)
             log.info("viewer left", extra={"room": room.id, "role": role, "viewers": len(room.viewers)})
@@ -92,10 +95,10 @@ def socket_router(context: LabContext) -> APIRouter:
     return router
 
 
-async def _serve(websocket: WebSocket, room: Room, viewer: Viewer, settings: Settings, metrics: Metrics) -> None:
+async def _serve(websocket: WebSocket, room: Room, viewer: Viewer) -> None:
     """Exchange frames until either side closes the connection."""
     _resume_from_address(websocket, room, viewer)
-    reading = _read(websocket, room, viewer, settings, metrics)
+    reading = _Reader(room, viewer).run(websocket)
     sending = viewer.run(websocket.send_text, websocket.scope["extensions"].get(DIRECT))
     if not await run_duplex(websocket, reading, sending):
         return
@@ -122,30 +125,64 @@ def _resume_from_address(websocket: WebSocket, room: Room, viewer: Viewer) -> No
         viewer.cursor.resume(stream, known)
 
 
-async def _read(websocket: WebSocket, room: Room, viewer: Viewer, settings: Settings, metrics: Metrics) -> None:
-    """Handle incoming frames in order.
+class _Reader:
+    """The handler of one viewer's frames. Each analysis has a task of its own, and all other frames run in order."""
 
-    An invalid frame gets an error reply and leaves the connection open. Raises WebSocketDisconnect when it closes.
-    """
-    while not room.is_over:
-        await viewer.has_room()
-        text = await received(websocket)
-        if viewer.is_expelled:
-            continue
-        request: int | None = None
+    def __init__(self, room: Room, viewer: Viewer) -> None:
+        self._room, self._viewer = room, viewer
+        self._analyses: dict[asyncio.Task[None], int] = {}
+
+    async def run(self, websocket: WebSocket) -> None:
+        """Handle frames until the connection closes, which raises WebSocketDisconnect and cancels the analyses.
+
+        An invalid frame gets an error reply and leaves the connection open.
+        """
         try:
-            frame = read_frame(text, settings.max_frame_bytes)
-            request = getattr(frame, "request", None)
-            if isinstance(frame, Sync):
-                branch = room.branch
-                viewer.reply(
-                    Accepted(request=frame.request, branch=branch.id, position=branch.last_position), last=True
-                )
-                continue
-            answer = await room.guard(partial(handle_frame, room, viewer, frame))
+            while not self._room.is_over:
+                await self._viewer.has_room()
+                text = await received(websocket)
+                if self._viewer.is_expelled:
+                    continue
+                try:
+                    await self._take(read_frame(text, self._room.settings.max_frame_bytes))
+                except RequestError as error:
+                    self._refuse(error)
+        finally:
+            for task in self._analyses:
+                task.cancel()
+
+    async def _take(self, frame: AnyBrowserFrame) -> None:
+        if isinstance(frame, Sync):
+            branch = self._room.branch
+            reply = Accepted(request=frame.request, branch=branch.id, position=branch.last_position)
+            self._viewer.reply(reply, last=True)
+        elif isinstance(frame, CancelRequest):
+            for task, request in self._analyses.items():
+                if request == frame.number:
+                    task.cancel()
+        elif isinstance(frame, AnalysisRequest):
+            if len(self._analyses) >= MAX_ANALYSES:
+                await asyncio.wait(self._analyses, return_when=asyncio.FIRST_COMPLETED)
+            task = asyncio.create_task(self._answer(frame))
+            self._analyses[task] = frame.request
+            task.add_done_callback(self._analyses.pop)
+            # The task starts now, and so sees the run as it is before the next frame.
+            await self._room.give_way()
+        else:
+            if isinstance(frame, (Seek, Resume)):
+                # These compute earlier steps again, and frames that have already arrived are read without yielding.
+                await self._room.give_way()
+            await self._answer(frame)
+
+    async def _answer(self, frame: AnyBrowserFrame) -> None:
+        try:
+            reply = await self._room.guard(partial(handle_frame, self._room, self._viewer, frame))
         except RequestError as error:
-            metrics.errors.labels(error.code).inc()
-            viewer.reply(error_frame(error.spoken(viewer.words), request))
-            continue
-        if answer is not None:
-            viewer.reply(answer)
+            self._refuse(error, getattr(frame, "request", None))
+        else:
+            if reply is not None and not self._viewer.is_expelled:
+                self._viewer.reply(reply)
+
+    def _refuse(self, error: RequestError, request: int | None = None) -> None:
+        self._room.metrics.errors.labels(error.code).inc()
+        self._viewer.reply(error_frame(error.spoken(self._viewer.words), request))

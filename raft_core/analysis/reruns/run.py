@@ -2,7 +2,9 @@
 
 from collections.abc import Hashable
 from dataclasses import dataclass, field
+from typing import Any
 
+from raft_core.analysis.reruns.work import SharedWork
 from raft_core.analysis.status.history import StatusHistory
 from raft_core.check import Checks
 from raft_core.session import Session
@@ -13,12 +15,12 @@ from raft_core.sim.world import World
 
 @dataclass(slots=True, frozen=True)
 class Run:
-    """A branch with its status. `cache` has the results of analyses that later steps cannot change."""
+    """A branch with its status. `cache` has the analyses whose results later steps cannot change."""
 
     session: Session
     branch: Branch
     status: StatusHistory
-    cache: dict[Hashable, object] = field(default_factory=dict)
+    cache: dict[Hashable, SharedWork[Any]] = field(default_factory=dict)
 
     @classmethod
     def judge(cls, session: Session, branch: Branch) -> "Run":

@@ -1,10 +1,40 @@
 """Long computations as generators, which yield whenever their caller may do something else."""
 
 from collections.abc import Generator
-from typing import TypeAlias, TypeVar, cast
+from typing import Generic, TypeAlias, TypeVar, cast
 
 T = TypeVar("T")
 Work: TypeAlias = Generator[None, None, T]
+
+
+class SharedWork(Generic[T]):
+    """A computation that several callers advance. One that gives up leaves its progress to the others."""
+
+    def __init__(self, work: Work[T]) -> None:
+        self._work = work
+        self._result: T | None = None
+        self._error: Exception | None = None
+        self.is_complete = False
+
+    @property
+    def result(self) -> T:
+        """The result, or None while there is none. If the computation has failed, every caller gets its exception."""
+        if self._error is not None:
+            raise self._error
+        return cast("T", self._result)
+
+    def join(self) -> Work[T]:
+        """Continue the computation, and return its result."""
+        while not self.is_complete:
+            try:
+                next(self._work)
+            except StopIteration as end:
+                self._result, self.is_complete = end.value, True
+            except Exception as error:  # noqa: BLE001 - `result` raises it
+                self._error, self.is_complete = error, True
+            else:
+                yield
+        return self.result
 
 
 def finish(work: Work[T]) -> T:

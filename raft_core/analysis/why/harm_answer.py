@@ -7,7 +7,7 @@ from typing import Final
 
 from raft_core.analysis.facts.reach import count
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import Work
+from raft_core.analysis.reruns.work import SharedWork, Work
 from raft_core.analysis.status.model import WrongAnswer
 from raft_core.analysis.status.severity import is_unsafe
 from raft_core.analysis.why.commits import find_commit
@@ -51,8 +51,11 @@ ASSUMPTIONS: Final = {Wipe: Causes.lost_disk, ForceNewCluster: Causes.forced, Ch
 
 def explain_harm(run: Run, harm: Harm) -> Work[WhyAnswer | None]:
     """Explain a harm. Return None only for a stall that no changed rule has caused."""
-    if isinstance(cached := run.cache.get(harm), WhyAnswer):
-        return cached
+    work = _find_causes(run, harm)
+    return work if harm.is_stall and not harm.finding else run.cache.setdefault(harm, SharedWork(work)).join()
+
+
+def _find_causes(run: Run, harm: Harm) -> Work[WhyAnswer | None]:
     # A write that a leader lacks has the cause of that violation, so that both questions lead to one decision.
     root = harm_of(run, harm.finding) if harm.finding and harm.is_confirmed_write else harm
     history, reruns = History(run, harm.position), Reruns(run, harm.position)
@@ -82,10 +85,7 @@ def explain_harm(run: Run, harm: Harm) -> Work[WhyAnswer | None]:
             also = Causes.rule_needed(name_variants([name]))
         says = Causes.also(first=says, second=also)
     moments = yield from _list_moments(history, reruns, harm, causes, last)
-    answer = WhyAnswer(question, says, moments, harm, cause.position)
-    if not harm.is_stall or harm.finding:
-        run.cache[harm] = answer
-    return answer
+    return WhyAnswer(question, says, moments, harm, cause.position)
 
 
 def _list_moments(

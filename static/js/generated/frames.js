@@ -857,6 +857,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  *   {type: "answer", question: string, choice: string|null} |
  *   {type: "find_break", variant: string, seed: number, any_cluster: boolean} |
  *   {type: "cancel_search"} |
+ *   {type: "cancel_request", number: number} |
  *   {type: "sync"}
  * )} BrowserFrame
  */

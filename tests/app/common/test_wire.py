@@ -4,16 +4,21 @@ from __future__ import annotations
 
 import json
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
+import orjson
 import pytest
 
 from app.common.errors import RequestError
+from app.common.wire import browser
 from app.common.wire.browser import BROWSER_FRAMES, Intervene, Play, read_frame
 from app.common.wire.schema import frame_type
 from app.common.wire.server import Accepted, Error
 from app.common.wire.state import State
 from app.common.wire.step import Step
+from app.lab.routes.connections import error_frame
+from app.site import orjson as site_orjson
 from raft_core.script import parse, run
 from raft_core.trace.delta import DeltaWriter
 from raft_core.trace.document import state_document
@@ -69,6 +74,7 @@ LEGAL: list[dict[str, Any]] = [
     {"type": "answer", "request": 6, "question": "who", "choice": None},
     {"type": "find_break", "request": 7, "variant": "forgets_vote", "seed": 1, "any_cluster": True},
     {"type": "cancel_search"},
+    {"type": "cancel_request", "number": 5},
     {"type": "sync", "request": 1},
 ]
 
@@ -76,6 +82,21 @@ LEGAL: list[dict[str, Any]] = [
 @pytest.mark.parametrize("frame", LEGAL, ids=lambda frame: str(frame["type"]))
 def test_valid_frame_is_parsed(frame: dict[str, Any]) -> None:
     assert read_frame(json.dumps(frame), LIMIT).model_dump() == frame
+
+
+@pytest.mark.parametrize("loads", [orjson.loads, site_orjson.loads], ids=["server", "static site"])
+@pytest.mark.parametrize(
+    "nested",
+    ["[" * 1_000 + "]" * 1_000, '{"a":' * 1_000 + "1" + "}" * 1_000, "[" * 10**6],
+    ids=["arrays", "objects", "beyond the parser"],
+)
+def test_a_deeply_nested_value_in_any_field_is_refused(monkeypatch, loads, nested: str) -> None:
+    monkeypatch.setattr(browser, "orjson", SimpleNamespace(loads=loads, JSONDecodeError=json.JSONDecodeError))
+    for frame in LEGAL if len(nested) < LIMIT else LEGAL[:1]:
+        for field in (*frame, "other"):
+            with pytest.raises(RequestError) as refused:
+                read_frame(json.dumps(frame | {field: "HERE"}).replace('"HERE"', nested), 2 * len(nested))
+            assert len(error_frame(refused.value).encode()) < 2_000
 
 
 def test_explain_needs_only_the_fields_of_earlier_releases() -> None:

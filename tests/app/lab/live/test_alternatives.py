@@ -1,15 +1,10 @@
 """Why leads back to an action in a sandbox, and *What if I had not?* repeats the run without it."""
 
-import asyncio
-
 import pytest
 
 from app.common.errors import RequestError
-from app.lab.live.answer_cache import AnswerCache
-from app.lab.live.answers import list_answers
 from app.learning.explain.causes import awaits_answer
 from app.storage import MemoryJournal
-from raft_core.analysis.why.model import Subject
 from tests.app import persistence
 from tests.app.round_player import Player, story
 from tests.app.watching import ask
@@ -133,23 +128,6 @@ async def test_a_previewed_run_becomes_one_branch_if_the_room_has_steps_left(mak
     end = await ask(room, viewer, type="seek", request=1, branch="A", position=room.branch.last_position)
     assert end["state"] == previewed["end"]["state"]
     assert (await restore()).branch.last_position == room.branch.last_position
-
-
-@story
-async def test_a_search_lets_other_tasks_run_and_serves_all_who_ask(make_settings):
-    room, _, _ = await open_room(make_settings, LOSS)
-    turns = []
-
-    async def give_way():
-        turns.append(asyncio.current_task())
-        await asyncio.sleep(0)
-
-    room.answers = AnswerCache(give_way, slice_s=-1)
-    subject = Subject(room.branch.last_position)
-    first, second = await asyncio.gather(*(list_answers(room, room.branch, subject) for _ in range(2)))
-    assert first is second
-    assert len(turns) > 10
-    assert len(set(turns)) == 1
 
 
 @story

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from app.common.errors import RequestError
-from app.lab.live import shared_work, timing
+from app.lab.live import analyses, timing
 from raft_core.script import parse
 from tests.app.lab.live.test_challenges import play
 from tests.app.round_player import story
@@ -16,7 +16,7 @@ from tests.app.watching import ask
 pytestmark = pytest.mark.slow
 
 CUT, CRASH = (
-    (Path(__file__).parents[3] / "timing" / f"{name}-too-late.raft").read_text(encoding="utf-8")
+    (Path(__file__).parents[3] / "analysis" / "sweep" / f"{name}-too-late.raft").read_text(encoding="utf-8")
     for name in ("cut", "crash")
 )
 DRAW = random.Random(1)  # noqa: S311 - not a secret
@@ -91,10 +91,10 @@ def test_a_sweep_advances_only_while_it_is_asked_for(make_settings, monkeypatch)
 
         # A strip that stays open still works after its sweep was dropped.
         preview = await ask(room, viewer, **far)
-        monkeypatch.setattr(shared_work, "IDLE_S", 0)
-        kept = room.sweeps.get("other", iter(()))
+        monkeypatch.setattr(analyses, "IDLE_S", 0)
+        kept = room.answers.find("other", iter(()))
         await asyncio.sleep(0.001)
-        assert room.sweeps.get("other", iter(())) is not kept
+        assert room.answers.find("other", iter(())) is not kept
         assert await ask(room, viewer, **far) == preview
 
     asyncio.run(story())

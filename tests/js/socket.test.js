@@ -236,3 +236,17 @@ Deno.test("the room, key, lesson and scenario are parsed from the URL", () => {
   });
   assert.equal(downloadUrl({ room: "abc", key: "k" }, "trace", "main"), "/api/rooms/abc/trace?key=k&branch=main");
 });
+
+Deno.test("a cancelled request gets no reply, and one that has its reply is not cancelled", () =>
+  withFakeSocket(({ socket, frames }) => {
+    socket.connect();
+    const fake = FakeWebSocket.made[FakeWebSocket.made.length - 1];
+    fake.says({ type: "welcome" });
+    const ask = () => socket.send({ type: "diagnose", branch: "main", position: 0 }) ?? 0;
+    const [answered, cancelled] = [ask(), ask()];
+    fake.says({ type: "diagnosis", request: answered });
+    for (const number of [answered, cancelled]) socket.send({ type: "cancel_request", number });
+    fake.says({ type: "diagnosis", request: cancelled });
+    assert.deepEqual(frames.slice(1), [{ type: "diagnosis", request: answered }]);
+    assert.deepEqual(fake.sent.slice(2), [JSON.stringify({ type: "cancel_request", number: cancelled })]);
+  }));

@@ -7,6 +7,7 @@
 import { stepOf } from "../raft/outcomes.js";
 import { isUnsafe } from "../raft/properties.js";
 import { statusOf } from "../raft/status.js";
+import { cancelRequest } from "../room/actions/requests.js";
 import { decisionOf, subjectAt } from "../state/answers.js";
 import { hasHarm, keepsHarm, verdictOf } from "../state/verdict.js";
 import { isInventing } from "../state/view_model.js";
@@ -50,8 +51,6 @@ export function createBlameFinder(lab) {
   let asked = "";
   /** @type {number|null} */
   let request = null;
-  /** @type {Set<number|null|undefined>} */
-  const pending = new Set();
   // A recording replies before `send` returns.
   let isSending = false;
 
@@ -70,6 +69,7 @@ export function createBlameFinder(lab) {
       // A lesson withholds the answer until its question is answered.
       const key = subject ? JSON.stringify([vm.branch, subject, vm.lessonStep, vm.figure?.step]) : "";
       if (key === asked) return;
+      cancelRequest(lab, request);
       [asked, request] = [key, null];
       setBlamed(subject ? null : []);
       if (!subject) return;
@@ -82,15 +82,13 @@ export function createBlameFinder(lab) {
       });
       isSending = false;
       if (request === null) setBlamed([]);
-      else if (lab.uiState.blamed === null) pending.add(request);
     },
     take(frame) {
       if (frame.type !== "why" && frame.type !== "error") return false;
-      const isLatest = isSending || (request !== null && frame.request === request);
-      if (!isSending && !pending.delete(frame.request)) return false;
+      if (!isSending && !(request && frame.request === request)) return false;
       const why = frame.type === "why" ? frame : null;
       const answer = why?.answers?.find(({ names_decision }) => names_decision);
-      if (isLatest) setBlamed(why?.deciders ?? decisionOf(answer ?? null)?.targets ?? []);
+      setBlamed(why?.deciders ?? decisionOf(answer ?? null)?.targets ?? []);
       return true;
     },
   };

@@ -13,6 +13,7 @@ import { Playhead } from "../state/playhead.js";
 import { keepFocus } from "../page/focus.js";
 import { isProjecting } from "../page/projector.js";
 import { createBlameFinder } from "./blame.js";
+import { createRequestCanceller } from "./unwanted_requests.js";
 import { createOutlineFiller } from "../room/outlines.js";
 import { createReceive } from "../room/receive.js";
 import { currentTheme, isCompactLab, isMotionReduced, loadPreference, partsShown, showPanel } from "../page/shell.js";
@@ -290,7 +291,8 @@ export function openLab(makeSource, recorded = null, more = []) {
   const headline = createHeadline(landmark("headline"), send, (says) => narrator.tell(says));
   const fromViewpoint = createViewpointFilter();
   const asSeen = (/** @type {View} */ view) => inOtherRun(fromViewpoint(view));
-  const services = [menu, palette, narrator, asSeen(headline), createOutlineFiller(lab), blame];
+  const askers = [createOutlineFiller(lab), blame, createRequestCanceller(lab)];
+  const services = [menu, palette, narrator, asSeen(headline), ...askers];
   const loop = new Loop(lab, [...makeViews(send, asSeen, client, actions, narrator), ...services, ...more]);
   lab.changed = () => loop.changed();
   lab.grown = () => loop.grown();

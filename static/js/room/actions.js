@@ -60,7 +60,7 @@ import {
   showCause,
   step,
 } from "./actions/playback.js";
-import { explain, findBreak, fork, switchBranch, watchHarm } from "./actions/requests.js";
+import { diagnose, explain, findBreak, fork, switchBranch, watchHarm } from "./actions/requests.js";
 import { chooseSubject, moveAction, openTiming, playMovedRun, revealBands, showKeptRun } from "./actions/timing.js";
 
 const PLAYBACK = new Set(["play", "pause", "step", "interesting"]);
@@ -186,7 +186,7 @@ export function createSend(lab) {
       if (on && uiState.role === "control") pause(lab);
       showDiagnosis(lab, on);
     },
-    diagnose: (frame) => sendOrNotify(lab, frame),
+    diagnose: ({ branch, position }) => diagnose(lab, branch, position),
     draw_attempt: ({ attempt }) => void (uiState.diagnosis &&= { ...uiState.diagnosis, drawn: attempt }),
     answer: ({ question, choice }) => answer(lab, question, choice),
     menu: ({ target, at, isFull }) => lab.openMenu(target, at, isFull),

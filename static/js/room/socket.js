@@ -32,6 +32,11 @@ export class Socket {
   #restarting = false;
   /** @type {Map<number, BrowserFrame>} */
   #asked = new Map();
+  /**
+   * The requests whose replies are dropped, since those may have been on their way.
+   * @type {Set<number|null>}
+   */
+  #cancelled = new Set();
 
   /**
    * @param {() => string} url called for each attempt, because the URL contains the position to resume from
@@ -50,6 +55,7 @@ export class Socket {
   #receive(text) {
     const frame = /** @type {ServerFrame} */ (JSON.parse(text));
     if (!KNOWN.has(frame.type)) throw new TypeError(`a frame of unknown type: ${text.slice(0, 80)}`);
+    if ("request" in frame && this.#cancelled.delete(frame.request)) return;
     if (frame.type === "welcome") {
       this.#backoff.reset();
       this.#restarting = false;
@@ -98,6 +104,10 @@ export class Socket {
    */
   send(frame) {
     if (!this.#socket.isOpen) return null;
+    if (frame.type === "cancel_request") {
+      if (!this.#asked.delete(frame.number)) return 0;
+      this.#cancelled.add(frame.number);
+    }
     if (!NUMBERED.has(frame.type)) {
       this.#socket.send(frame);
       return 0;
@@ -105,6 +115,7 @@ export class Socket {
     const request = ++this.#request;
     this.#asked.set(request, frame);
     this.#asked.delete(request - MAX_PENDING_REQUESTS);
+    this.#cancelled.delete(request - MAX_PENDING_REQUESTS);
     this.#socket.send({ ...frame, request });
     return request;
   }

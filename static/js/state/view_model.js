@@ -72,6 +72,7 @@ import { speedAfter } from "./pacing.js";
  * @property {string} [chosenQuestion] the one of its questions that the user has chosen
  * @property {import("./answers.js").FollowedAnswer|null} [followedAnswer]
  * @property {boolean} [isDiagnosing]
+ * @property {ViewModel["askedDiagnosis"]} [askedDiagnosis]
  * @property {(Diagnosis & {drawn: number})|null} [diagnosis] `drawn` is the number of the attempt on the stage
  * @property {Goal[]} goals
  * @property {ViewModel["skipped"]} [skipped]
@@ -356,6 +357,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     isLoading: edge.position < (branches.find(({ id }) => id === branch)?.last_position ?? 0),
     isDiagnosing: Boolean(uiState.isDiagnosing) && uiState.tab === "why",
     diagnosis: uiState.diagnosis ?? null,
+    askedDiagnosis: uiState.askedDiagnosis,
     goals: uiState.goals,
     judged: uiState.judged,
     question: open ?? questions.get(uiState.told ?? "") ?? null,

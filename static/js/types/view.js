@@ -218,6 +218,7 @@
  * @property {import("../state/timing.js").NearMiss|null} [nearMiss] how the attempt on the screen could reach its goal
  * @property {boolean} [isLoading] whether steps that the branch had already taken are still on their way
  * @property {boolean} [isDiagnosing] the Why tab shows why there is no progress
+ * @property {{request: number, branch: string, position: number}|null} [askedDiagnosis]
  * @property {(Diagnosis & {drawn: number})|null} [diagnosis] `drawn` is the number of the attempt on the stage
  * @property {Goal[]} goals
  * @property {string} [judged] the branch that `goals` refers to

@@ -2,7 +2,7 @@
 
 /** @import { Lab } from "../lab.js" */
 
-import { mayAct, sendOrNotify } from "./guards.js";
+import { mayAct, notifyUnavailable, sendOrNotify } from "./guards.js";
 
 /**
  * @param {Lab} lab
@@ -12,8 +12,30 @@ export function explain(lab, subject) {
   // These requests are delayed, so the user may have moved to a shorter branch since.
   if (Math.max(subject.position, subject.now) > lab.playhead.edge.position) return;
   lab.uiState.whySubject = subject;
+  for (const earlier of lab.askedSubjects.keys()) cancelRequest(lab, earlier);
+  lab.askedSubjects.clear();
   const request = lab.source.send({ type: "explain", branch: lab.playhead.branch, ...subject });
   if (request) lab.askedSubjects.set(request, subject);
+}
+
+/**
+ * @param {Lab} lab
+ * @param {string} branch
+ * @param {number} position
+ */
+export function diagnose(lab, branch, position) {
+  const request = lab.source.send({ type: "diagnose", branch, position });
+  if (request === null) notifyUnavailable(lab);
+  else lab.uiState.askedDiagnosis = { request, branch, position };
+}
+
+/**
+ * Stop the analysis that a request has asked for, if there is one. Its reply will not arrive.
+ * @param {Lab} lab
+ * @param {number|null|undefined} number
+ */
+export function cancelRequest(lab, number) {
+  if (number) lab.source.send({ type: "cancel_request", number });
 }
 
 /**

@@ -90,7 +90,7 @@ function describeWait(vm) {
  * @returns {View}
  */
 export function createDiagnosis(root, send) {
-  /** The moment whose answer is awaited, or "". */
+  /** The moment that is about to be asked about, or "". */
   let awaited = "";
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   let timer;
@@ -101,7 +101,7 @@ export function createDiagnosis(root, send) {
       // The answer stays while one of its moments is shown.
       const diagnosis = vm.cause ? vm.diagnosis : currentDiagnosis(vm);
       const goBack = () => send({ type: "show_cause", figure: null });
-      const isNeeded = !diagnosis && !playing && connection.state === "open" && mayDiagnose(vm);
+      const isNeeded = !diagnosis && !vm.askedDiagnosis && !playing && connection.state === "open" && mayDiagnose(vm);
       const moment = isNeeded ? `${branch} ${position}` : "";
       if (moment !== awaited) {
         awaited = moment;

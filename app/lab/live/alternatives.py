@@ -114,12 +114,11 @@ async def _play(
 ) -> tuple[Hashable, WhyAnswer, Alternative]:
     """Return the other run with its cache key and its answer. Raises RequestError unless that names the change."""
     subject, change = subject_of(frame), Counterfactual(frame.action, frame.with_raft)
-    answers = (await list_answers(room, branch, subject))[frame.answer :]
+    run, answers = run_of(room, branch), (await list_answers(room, branch, subject))[frame.answer :]
     if not answers or not change.fits(answers[0]):
         raise RequestError("unknown_action", Errors.not_a_cause(frame.action), where="action")
-    run = run_of(room, branch)
     last = find_last_repeated(run, subject, answers[0], looks_ahead=looks_ahead)
-    end = (branch.last_position, branch.now_us) if is_whole else last
+    end = (run.branch.last_position, run.branch.now_us) if is_whole else last
     key = branch.id, subject, frame.answer, change, looks_ahead, end
     work = play_alternative(run, subject, answers[0], change, looks_ahead=looks_ahead, is_whole=is_whole)
     return key, answers[0], await room.answers.get(key, work)

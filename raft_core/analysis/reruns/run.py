@@ -8,6 +8,7 @@ from raft_core.analysis.reruns.work import SharedWork
 from raft_core.analysis.status.history import StatusHistory
 from raft_core.check import Checks
 from raft_core.session import Session
+from raft_core.sim.intervention import SetSetting
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 from raft_core.sim.world import World
@@ -48,6 +49,11 @@ class Run:
     def world(self, position: int | None = None) -> World:
         """Return the world at a position, by default the last."""
         return self.session.timeline.world(self.branch, self.branch.last_position if position is None else position)
+
+    def list_settings_changes(self, last: int) -> list[int]:
+        """Return 0, and the positions up to `last` at which the settings, including the rules, were changed."""
+        records = (each for each in self.session.timeline.recorded(self.branch) if each.position <= last)
+        return [0, *(each.position for each in records if isinstance(each.intervention, SetSetting))]
 
     def step(self, position: int) -> Step:
         """Return the step that led to a position above 0."""

@@ -1,6 +1,6 @@
 """Long computations as generators, which yield whenever their caller may do something else."""
 
-from collections.abc import Generator
+from collections.abc import Generator, Iterable
 from typing import Generic, TypeAlias, TypeVar, cast
 
 T = TypeVar("T")
@@ -35,6 +35,12 @@ class SharedWork(Generic[T]):
             else:
                 yield
         return self.result
+
+
+def run_through(steps: Iterable[object]) -> Work[None]:
+    """Take all steps of a lazy sequence."""
+    for _ in steps:
+        yield
 
 
 def finish(work: Work[T]) -> T:

@@ -69,7 +69,9 @@ def list_gaps(without: MovedRun, action: Recorded, start_us: int, end_us: int) -
     return [gap for gap in gaps if gap.start_us <= end_us]
 
 
-def find_range(without: MovedRun, gesture: Sequence[Recorded], gaps: Sequence[Gap], end_us: int) -> tuple[int, int]:
+def find_range(
+    without: MovedRun, gesture: Sequence[Recorded], gaps: Sequence[Gap], end_us: int
+) -> Work[tuple[int, int]]:
     """Return the first and last time to which an action can be moved. `without` has been played through the gaps.
 
     The action must have an effect at all times in between, and must not pass a later action that needs it.
@@ -77,6 +79,7 @@ def find_range(without: MovedRun, gesture: Sequence[Recorded], gaps: Sequence[Ga
     original, action_us, start_us = without.original, gesture[0].time_us, gaps[0].start_us
     had_effect = any(original.step(each.position).events for each in gesture)
     for gap, next_us in zip(gaps, [*(each.start_us for each in gaps[1:]), end_us], strict=True):
+        yield
         if not _is_possible(gesture, gap, needs_effect=had_effect):
             if gap.start_us > action_us:
                 end_us = gap.start_us - 1

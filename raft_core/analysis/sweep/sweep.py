@@ -1,7 +1,6 @@
 """The sweep, which moves one action through the moments near it and collects the outcomes of one subject."""
 
 from bisect import bisect_left
-from collections.abc import Iterator
 from itertools import chain, islice, zip_longest
 from typing import Final
 
@@ -9,7 +8,7 @@ from raft_core.analysis.facts.durations import timing_of
 from raft_core.analysis.reruns.moved_run import MovedRun
 from raft_core.analysis.reruns.other_run import list_gesture
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import Work
+from raft_core.analysis.reruns.work import Work, run_through
 from raft_core.analysis.sweep.gaps import find_range, list_gaps
 from raft_core.analysis.sweep.outcomes import SweepOutcome, is_settled, judge_outcome
 from raft_core.analysis.sweep.row import BandRow
@@ -17,7 +16,6 @@ from raft_core.analysis.sweep.subjects import NEARBY_STEPS, SweepSubject
 from raft_core.analysis.sweep.texts import Bands, Sweeps
 from raft_core.settings import CLIENT_TIMEOUT_US
 from raft_core.sim import intervention as actions
-from raft_core.sim.step import Step
 from raft_core.sim.timeline import Recorded
 
 WITHOUT_TIMERS: Final = (
@@ -100,7 +98,7 @@ class Sweep:
         client_us = max(client_timeouts, default=CLIENT_TIMEOUT_US[world.settings.timing])
         self.deadline_us = quiet_us + MAX_ELECTION_TIMEOUTS * timeout_us + MAX_CLIENT_TIMEOUTS * client_us
 
-        positions = (0, *(each.position for each in self._records))
+        positions = run.list_settings_changes(self._last)
         self._changed_at = next((each for each in positions if run.world(each).settings.variant), None)
         starts_timer = not isinstance(gesture[-1].intervention, WITHOUT_TIMERS)
         kinds = (False, True) if compares and self._changed_at is not None else (False,)
@@ -116,10 +114,10 @@ class Sweep:
         forks, until_us = self._forks[row], self.gesture[0].time_us if time_us is None else time_us
         moved = forks[max(each for each in forks if each <= until_us)].copy()
         position = moved.run.branch.last_position
-        yield from _run_through(moved.play_until(until_us - 1))
+        yield from run_through(moved.play_until(until_us - 1))
         if moved.run.branch.last_position >= position + STEPS_BETWEEN_FORKS:
             forks[until_us] = moved.copy()
-        yield from _run_through(moved.omit(self.gesture) if time_us is None else moved.move(self.gesture, time_us))
+        yield from run_through(moved.omit(self.gesture) if time_us is None else moved.move(self.gesture, time_us))
         for step in islice(moved.play_until(self.deadline_us), MAX_WAITING_STEPS):
             if step.time_us >= self._earliest_end_us and is_settled(moved.run):
                 break
@@ -162,19 +160,14 @@ class Sweep:
         """Find a row's gaps. The first row also limits the range, which both rows share."""
         action_us = self.gesture[0].time_us
         without.leave_out(self.gesture, self._last)
-        yield from _run_through(without.play_until(self._start_us - 1))
+        yield from run_through(without.play_until(self._start_us - 1))
         self._forks[row] = {self._start_us: without.copy()}
         gaps = yield from list_gaps(without, self.gesture[0], self._start_us, self._end_us)
         if not row.is_raft:
-            self._start_us, self._end_us = find_range(without, self.gesture, gaps, self._end_us)
+            self._start_us, self._end_us = yield from find_range(without, self.gesture, gaps, self._end_us)
         row.plan(gaps, action_us, self._start_us, self._end_us)
 
     def _try_moments(self, row: BandRow) -> Work[None]:
         while (time_us := row.choose_moment()) is not None:
             row.outcomes[time_us] = self.judge((yield from self.play(row, time_us)))
             yield
-
-
-def _run_through(steps: Iterator[Step]) -> Work[None]:
-    for _ in steps:
-        yield

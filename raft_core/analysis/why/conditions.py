@@ -80,7 +80,7 @@ class Reruns:
 
     def list_needed_rules(self, harm: Harm, known: Collection[str]) -> Work[list[str]]:
         """Return the variants besides the `known` ones without which a harm does not happen."""
-        worlds = (self.run.world(position) for position in (0, *(each.position for each in self.records)))
+        worlds = map(self.run.world, self.run.list_settings_changes(harm.position))
         needed = []
         for name in dict.fromkeys(name for world in worlds for name in world.settings.variant if name not in known):
             if self.has_steps() and (yield from self.prevents(harm, OtherRun.with_raft(self.run, 1, (name,)))):

@@ -17,7 +17,6 @@ from raft_core.ids import ServerId
 from raft_core.node import Node
 from raft_core.phrase import Phrase
 from raft_core.rules import Rules
-from raft_core.sim.intervention import SetSetting
 from raft_core.sim.timeline import KEEP_EVERY
 from raft_core.snapshot import Snapshot
 
@@ -48,11 +47,7 @@ def find_departures(run: Run, first: int, last: int) -> list[int]:
 
 def list_departures(run: Run, last: int) -> Iterator[list[int]]:
     """Yield the positions of the departures up to a position in batches, the latest first."""
-    records = run.session.timeline.recorded(run.branch)
-    settings = (
-        each.position for each in records if each.position <= last and isinstance(each.intervention, SetSetting)
-    )
-    changed = next((at for at in (0, *settings) if run.world(at).settings.variant), None)
+    changed = next((at for at in run.list_settings_changes(last) if run.world(at).settings.variant), None)
     while changed is not None and last >= max(1, changed):
         first = last - (last - 1) % KEEP_EVERY
         yield find_departures(run, first, last)[::-1]

@@ -6,7 +6,8 @@ from typing import Final
 from raft_core.analysis.facts.durations import timing_of
 from raft_core.analysis.facts.reach import leaders_of, reaches_quorum
 from raft_core.analysis.facts.removal import removed_servers
-from raft_core.analysis.stalls.answer import Diagnosis, collect_evidence, diagnose, diagnose_case
+from raft_core.analysis.reruns.work import finish
+from raft_core.analysis.stalls.answer import Diagnosis, copy_case, diagnose
 from raft_core.analysis.stalls.cures import SHORT_WAIT_TIMEOUTS
 from raft_core.analysis.stalls.trial import AUTOMATIC, LASTING_TIMEOUTS, MAX_LEADERS
 from raft_core.event import BecameLeader, CommitAdvanced
@@ -83,8 +84,8 @@ class StallReporter:
         self._recent_leaders = 0
         if self._is_disruption_reported or world.external is not None or world.settings.timers == "manual":
             return []
-        case, elections = collect_evidence(self._session, self._branch, world.position)
-        return self._report(diagnose_case(case, elections)) if case.try_draws([AUTOMATIC]).disruption else []
+        waiting = finish(copy_case(self._session, self._branch, world.position).try_draws([AUTOMATIC]))
+        return self._report(diagnose(self._session, self._branch, world.position)) if waiting.disruption else []
 
     def _report(self, diagnosis: Diagnosis) -> list[str]:
         is_repeated = diagnosis.is_disrupted and self._is_disruption_reported

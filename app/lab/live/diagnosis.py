@@ -4,8 +4,9 @@ from app.common.errors import RequestError
 from app.common.languages import Words
 from app.common.wire import diagnosis as wire
 from app.common.wire.server import Diagnosis
+from app.lab.live.answers import run_of
 from app.lab.live.room import Room
-from raft_core.analysis.stalls.answer import collect_evidence, diagnose_case
+from raft_core.analysis.stalls.answer import find_diagnosis
 from raft_core.analysis.stalls.chances import Chance
 from raft_core.analysis.stalls.exchange import RequestRound
 from raft_core.ids import server_name
@@ -24,7 +25,10 @@ async def diagnosis_frame(room: Room, branch: Branch, position: int, request: in
     """Diagnose a position in the viewer's language. Raises RequestError if a student's program runs the servers."""
     if room.session.timeline.start.external is not None:
         raise RequestError("has_own_rules", Diagnoses.own_program())
-    found = await room.job_workers.submit(diagnose_case, *collect_evidence(room.session, branch, position))
+    run = run_of(room, branch)
+    # Only the end of a branch has a time of its own, which may be later than its last step.
+    key = "diagnosis", branch.id, position, position == branch.last_position and branch.now_us
+    found = await room.answers.get(key, find_diagnosis(run.session, run.branch, position))
     # A goal often is to get the cluster going again.
     is_graded = room.owner is not None and room.guide is not None and bool(found.cures or found.caveats)
     return Diagnosis(

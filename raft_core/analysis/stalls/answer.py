@@ -5,10 +5,11 @@ from dataclasses import dataclass, replace
 
 from raft_core.analysis.facts.durations import format_time
 from raft_core.analysis.facts.reach import has_working_quorum, leaders_of
+from raft_core.analysis.reruns.work import Work, finish
 from raft_core.analysis.stalls.case import DiagnosedWorld, TrialEnd
 from raft_core.analysis.stalls.chances import Chance, list_chances
 from raft_core.analysis.stalls.cures import Cure, find_cures
-from raft_core.analysis.stalls.elections import Elections
+from raft_core.analysis.stalls.elections import list_attempts
 from raft_core.analysis.stalls.exchange import RequestRound
 from raft_core.analysis.stalls.replication import try_write
 from raft_core.analysis.stalls.summary import summarize, summarize_lag
@@ -40,11 +41,11 @@ class Diagnosis:
 
 def diagnose(session: Session, branch: Branch, position: int) -> Diagnosis:
     """Explain a lack of progress. The servers must run the built-in protocol."""
-    return diagnose_case(*collect_evidence(session, branch, position))
+    return finish(find_diagnosis(session, branch, position))
 
 
-def collect_evidence(session: Session, branch: Branch, position: int) -> tuple[DiagnosedWorld, list[RequestRound]]:
-    """Return the arguments of `diagnose_case`: a copy of the cluster, and each server's latest election."""
+def copy_case(session: Session, branch: Branch, position: int) -> DiagnosedWorld:
+    """Return a copy of the cluster at a position, on which trials can run."""
     timeline, checks = session.timeline, session.checks_at(branch, position)
     checks.meter = None
     world = timeline.world(branch, position).copy()
@@ -52,23 +53,29 @@ def collect_evidence(session: Session, branch: Branch, position: int) -> tuple[D
     # A server that has received again what was committed before its wipe is as good as any other.
     lost = sorted(checks.committed_at_wipe.items())
     wiped = [server for server, index in lost if world.server(server).node.log.last_index < max(index, 1)]
-    return DiagnosedWorld(world, now_us, checks, wiped), Elections(timeline, branch, position).latest_attempts()
+    return DiagnosedWorld(world, now_us, checks, wiped)
 
 
-def diagnose_case(case: DiagnosedWorld, elections: Sequence[RequestRound]) -> Diagnosis:
-    """Run the trials of a diagnosis. They need no timeline, so another process can run them."""
-    world, waiting = case.world, case.try_draws([AUTOMATIC])
+def find_diagnosis(session: Session, branch: Branch, position: int) -> Work[Diagnosis]:
+    """Do what `diagnose` does, in short pieces."""
+    # The copy keeps the checkpoints.
+    session = session.copy()
+    if position < branch.last_position:
+        yield from session.prepare_fork(branch, position)
+    case = copy_case(session, branch, position)
+    world, waiting = case.world, (yield from case.try_draws([AUTOMATIC]))
     commit, is_disrupted = waiting.commit, bool(waiting.disruption)
     is_stalled = commit is None or not case.is_by_present_leader(commit)
     if commit and not is_stalled and not is_disrupted:
         says = Stalls.commits(server=server_name(commit.leader), time=format_time(commit.after_us))
-        return _diagnose_followers(case, commit.leader, says)
+        return (yield from _diagnose_followers(case, commit.leader, says))
     chances, attempts = [], []
     if is_stalled:
         chances = list_chances(world, recovers=commit is not None)
-        attempts = [try_write(case, leader.id) for leader in leaders_of(world) if leader.runs]
-        attempts += _select(elections, chances)
-    cures = find_cures(case, waiting)
+        for leader in leaders_of(world):
+            attempts += [(yield from try_write(case, leader.id))] if leader.runs else []
+        attempts += _select((yield from list_attempts(session.timeline, branch, position)), chances)
+    cures = yield from find_cures(case, waiting)
     summary = list(summarize(case, chances, waiting, blames_timing=any(cure.changes_timeouts for cure in cures)))
     summary += [] if attempts or is_disrupted else [Stalls.no_attempt()]
     if not has_working_quorum(world, world.members()):
@@ -77,18 +84,17 @@ def diagnose_case(case: DiagnosedWorld, elections: Sequence[RequestRound]) -> Di
     return Diagnosis(is_stalled, summary, attempts, chances, _list_caveats(waiting, cures), cures, (), is_disrupted)
 
 
-def _diagnose_followers(case: DiagnosedWorld, leader: ServerId, commits: Phrase) -> Diagnosis:
+def _diagnose_followers(case: DiagnosedWorld, leader: ServerId, commits: Phrase) -> Work[Diagnosis]:
     """Explain why members never catch up with a leader that commits."""
     members = [member for member in case.world.server(leader).node.configuration.members if member != leader]
-    waiting = replace(case, followers=members).try_out([AUTOMATIC])
+    waiting = yield from replace(case, followers=members).try_out([AUTOMATIC])
     if not waiting.behind:
         return Diagnosis(False, [commits])
     case = replace(case, followers=list(waiting.behind))
-    cures = find_cures(case, waiting)
+    cures = yield from find_cures(case, waiting)
     summary = [*summarize_lag(case, leader, waiting), commits]
-    return Diagnosis(
-        False, summary, [try_write(case, leader)], (), _list_caveats(waiting, cures), cures, case.followers
-    )
+    attempt = yield from try_write(case, leader)
+    return Diagnosis(False, summary, [attempt], (), _list_caveats(waiting, cures), cures, case.followers)
 
 
 def _list_caveats(waiting: TrialEnd, cures: Sequence[Cure]) -> list[Phrase]:

@@ -7,6 +7,7 @@ from typing import Final
 
 from raft_core.analysis.facts.durations import format_time, timing_of
 from raft_core.analysis.facts.reach import leaders_of, reach_of, reaches_quorum
+from raft_core.analysis.reruns.work import Work, run_through
 from raft_core.analysis.stalls.damage import describe_harm, describe_risk
 from raft_core.analysis.stalls.texts import Stalls
 from raft_core.analysis.stalls.trial import MAX_LEADERS, MAX_TRIAL_STEPS, TRIAL_TIMEOUTS, Commit, CureTrial
@@ -69,15 +70,15 @@ class DiagnosedWorld:
             for server in world.members()
         )
 
-    def try_out(self, actions: Sequence[Intervention], timeouts: int = TRIAL_TIMEOUTS) -> TrialEnd:
+    def try_out(self, actions: Sequence[Intervention], timeouts: int = TRIAL_TIMEOUTS) -> Work[TrialEnd]:
         """Run a trial that waits some election timeouts for a commit, and judge it like any run."""
         trial = CureTrial(self.world, self.now_us, actions, self.checks)
-        list(trial.run_until_commit(timeouts))
+        yield from run_through(trial.run_until_commit(timeouts))
         if (commit := trial.commit) is None or trial.checks is None:
             disruption = _describe_disruption(trial) if len(trial.step_downs) >= MAX_LEADERS else []
             return TrialEnd(None, trial.waited_us, trial.steps_taken, disruption=disruption)
-        behind, waited_us = self._catch_up(trial, trial.checks), trial.waited_us
-        disruption = [] if behind or trial.run_until_leader_lasts() else _describe_disruption(trial)
+        behind, waited_us = (yield from self._catch_up(trial, trial.checks)), trial.waited_us
+        disruption = [] if behind or (yield from trial.run_until_leader_lasts()) else _describe_disruption(trial)
         # A leader of an earlier term that is cut off lacks the later writes, which loses none of them.
         leaders = (each for each in leaders_of(trial.world) if each.node.current_term >= commit.term)
         leader = next(leaders, trial.world.server(commit.leader))
@@ -87,15 +88,16 @@ class DiagnosedWorld:
         deposes = len(trial.step_downs) > len(leaders_of(self.world))
         return TrialEnd(commit, waited_us, trial.steps_taken, harm, behind, disruption, deposes_new_leader=deposes)
 
-    def try_draws(self, actions: Sequence[Intervention], timeouts: int = TRIAL_TIMEOUTS) -> TrialEnd:
+    def try_draws(self, actions: Sequence[Intervention], timeouts: int = TRIAL_TIMEOUTS) -> Work[TrialEnd]:
         """Return the outcome with the run's own seed, and add what goes wrong with other seeds."""
-        outcome = self.try_out(actions, timeouts)
+        outcome = yield from self.try_out(actions, timeouts)
         timing = timing_of(self.world_after(actions))
         draws = DRAWS_IF_SLOW if timing.longest_silence_us > timing.shortest_timeout_us else DRAWS
         for draw in range(1, DRAWS_IF_DEPOSED):
             if not outcome.is_cured or (draw >= draws and not outcome.deposes_new_leader):
                 break
-            other = self.try_out([SetSetting((("seed", str(self.world.settings.seed ^ draw)),)), *actions], timeouts)
+            seed = SetSetting((("seed", str(self.world.settings.seed ^ draw)),))
+            other = yield from self.try_out([seed, *actions], timeouts)
             outcome.steps += other.steps
             outcome.deposes_new_leader |= other.deposes_new_leader
             outcome.harm = outcome.harm or other.harm
@@ -106,15 +108,16 @@ class DiagnosedWorld:
         """Return whether a commit needed no election."""
         return any((one.id, one.node.current_term) == (commit.leader, commit.term) for one in leaders_of(self.world))
 
-    def _catch_up(self, trial: CureTrial, checks: Checks) -> dict[ServerId, int]:
+    def _catch_up(self, trial: CureTrial, checks: Checks) -> Work[dict[ServerId, int]]:
         """Run until each member has applied all that was committed a timeout earlier. Return those that never do."""
         behind, snapshots = list(self.followers), Counter[ServerId]()
         for _ in range(TRIAL_TIMEOUTS):
             if not behind or trial.steps_taken >= MAX_TRIAL_STEPS:
                 break
             committed = checks.committed_index
-            events = (event for step in trial.run_for(1) for event in step.events)
-            snapshots.update(event.server for event in events if isinstance(event, SnapshotInstalled))
+            for step in trial.run_for(1):
+                snapshots.update(event.server for event in step.events if isinstance(event, SnapshotInstalled))
+                yield
             members = [server for server in behind if server in checks.committed_configuration.members]
             behind = [server for server in members if trial.world.server(server).node.last_applied < committed]
         return {server: snapshots[server] for server in behind}

@@ -1,12 +1,13 @@
 """The search for small changes after which the cluster makes progress, and loses nothing if that is possible."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from functools import reduce
 from itertools import combinations, islice
 from typing import Final, TypeAlias
 
 from raft_core.analysis.facts.durations import format_time, timing_of
+from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.stalls import changes
 from raft_core.analysis.stalls.case import DiagnosedWorld, TrialEnd
 from raft_core.analysis.stalls.changes import SuggestedChange, change_setting
@@ -17,6 +18,7 @@ from raft_core.phrase import Phrase
 from raft_core.sim.intervention import Intervention, Restart
 
 Plan: TypeAlias = tuple[SuggestedChange, ...]
+PlanTest: TypeAlias = Callable[[Plan], Work[bool]]
 
 MAX_CURES: Final = 3
 MAX_SMALL_PLANS: Final = 200
@@ -41,15 +43,15 @@ class Cure:
     changes_timeouts: bool = False
 
 
-def find_cures(case: DiagnosedWorld, waiting: TrialEnd) -> list[Cure]:
+def find_cures(case: DiagnosedWorld, waiting: TrialEnd) -> Work[list[Cure]]:
     """Return alternative cures: only safe ones, if there are any. `waiting` is the outcome without a change."""
     search = _Search(case, waiting)
     is_short = waiting.waited_us <= SHORT_WAIT_TIMEOUTS * timing_of(case.world).longest_timeout_us
-    plans = [] if search.may_wait and is_short else list(islice(search.list_plans(search.is_safe), MAX_CURES))
-    cures = [cure for plan in [*plans, *([()] if waiting.is_cured else [])] if (cure := search.describe(plan))]
+    plans = [] if search.may_wait and is_short else (yield from search.list_plans(search.is_safe))[:MAX_CURES]
+    cures = yield from search.describe([*plans, *([()] if waiting.is_cured else [])])
     if not cures:
-        plans = list(islice(search.list_plans(search.helps), 1)) or list(_Search(case, waiting).list_last_resorts())
-        cures = [cure for plan in plans if (cure := search.describe(plan))]
+        plans = (yield from search.list_plans(search.helps))[:1]
+        cures = yield from search.describe(plans or (yield from _Search(case, waiting).list_last_resorts()))
     return [cure for cure in cures if cure.harm is None] or cures
 
 
@@ -68,53 +70,58 @@ class _Search:
         # Servers that come back can need longer timeouts than those that work now.
         self._all_settings = (*changes.list_timeouts(case.world_after(_actions(self._repairs))), *self._settings)
 
-    def helps(self, plan: Plan) -> bool:
+    def helps(self, plan: Plan) -> Work[bool]:
         """Return whether a plan restores lasting progress, and does so sooner than waiting would."""
         if plan not in self._outcomes:
+            yield
             actions = [*_actions(plan), AUTOMATIC]
             if self._steps_left <= 0 or not self._case.is_promising(actions):
                 return False
-            self._outcomes[plan] = self._case.try_draws(actions, CURE_TIMEOUTS)
+            self._outcomes[plan] = yield from self._case.try_draws(actions, CURE_TIMEOUTS)
             self._steps_left -= self._outcomes[plan].steps
         outcome = self._outcomes[plan]
         # Longer timeouts are slower than a lucky election, but they last.
         is_sooner = outcome.waited_us < self._waiting.waited_us or plan == self._timeouts
         return outcome.is_cured and (is_sooner or not self.may_wait)
 
-    def is_safe(self, plan: Plan) -> bool:
+    def is_safe(self, plan: Plan) -> Work[bool]:
         """Return whether a plan restores progress, and does no harm."""
-        return self.helps(plan) and self._outcomes[plan].harm is None
+        return (yield from self.helps(plan)) and self._outcomes[plan].harm is None
 
-    def describe(self, plan: Plan) -> Cure | None:
-        """Return the advice for a plan. It needs no further trial if the run is as automatic as the trials were."""
-        settings = self._case.world.settings
-        if plan in self._outcomes and "manual" not in (settings.timers, settings.network):
-            return _describe(self._case, plan, self._outcomes[plan])
-        return _complete(self._case, plan)
+    def describe(self, plans: Sequence[Plan]) -> Work[list[Cure]]:
+        """Return the advice for some plans. It needs no further trial if the run is as automatic as the trials were."""
+        settings, cures = self._case.world.settings, list[Cure | None]()
+        for plan in plans:
+            if plan in self._outcomes and "manual" not in (settings.timers, settings.network):
+                cures.append(_describe(self._case, plan, self._outcomes[plan]))
+            else:
+                cures.append((yield from _complete(self._case, plan)))
+        return [cure for cure in cures if cure]
 
-    def list_plans(self, accepts: Callable[[Plan], bool]) -> Iterator[Plan]:
-        """Yield the fewest repairs, then the settings that help without any, or else the fewest changes of any kind."""
+    def list_plans(self, accepts: PlanTest) -> Work[list[Plan]]:
+        """List the fewest repairs, then the settings that help without any, or else the fewest changes of any kind."""
         case, repairs = self._case, (*self._shutdowns, *self._repairs)
-        settings: list[Plan] = [(setting,) for setting in (*self._timeouts, *self._settings) if accepts((setting,))]
+        settings = yield from _select(((setting,) for setting in (*self._timeouts, *self._settings)), accepts)
         if not settings and not self.may_wait:
-            settings = list(_shrink((), [self._settings], accepts))
+            settings = yield from _shrink((), [self._settings], accepts)
         of_members = _without_restarts(repairs, changes.list_outsiders(case.world))
-        wholes = [plan for plan in (of_members, self._repairs) if plan and self.helps(plan)]
-        repaired = list(_shrink(repairs, wholes, accepts)) if wholes else []
-        yield from repaired + settings
+        wholes = yield from _select((of_members, self._repairs), self.helps)
+        repaired = (yield from _shrink(repairs, wholes, accepts)) if wholes else []
         if repaired or settings or self.may_wait:
-            return
+            return repaired + settings
         reboots, stops = tuple(changes.list_reboots(case.world)), tuple(changes.list_stops(case))
         everything = (*self._repairs, *self._all_settings)
         for_members = (*of_members, *self._all_settings)
         without_wiped = (*_without_restarts(for_members, case.wiped), *stops)
         wholes = [plan + extra for plan in (for_members, everything, without_wiped) for extra in ((), reboots)]
-        yield from _shrink((*repairs, *stops, *reboots, *self._timeouts, *self._settings), wholes, accepts)
+        return (yield from _shrink((*repairs, *stops, *reboots, *self._timeouts, *self._settings), wholes, accepts))
 
-    def list_last_resorts(self) -> Iterator[Plan]:
-        """Yield the fewest changes that let a forced new cluster commit."""
+    def list_last_resorts(self) -> Work[list[Plan]]:
+        """List the fewest changes that let a forced new cluster commit."""
+        plans: list[Plan] = []
         for last in changes.list_last_resorts(self._case):
-            yield from _shrink((), [(*self._repairs, *self._all_settings, last)], self.helps)
+            plans += yield from _shrink((), [(*self._repairs, *self._all_settings, last)], self.helps)
+        return plans
 
 
 def _without_restarts(plan: Plan, servers: Sequence[ServerId]) -> Plan:
@@ -122,30 +129,40 @@ def _without_restarts(plan: Plan, servers: Sequence[ServerId]) -> Plan:
     return tuple(change for change in plan if change.actions not in restarts)
 
 
-def _shrink(parts: Plan, wholes: Sequence[Plan], accepts: Callable[[Plan], bool]) -> Iterator[Plan]:
-    """Yield one small plan, if there is any: the needed part of a long one, or else one or two of `parts`.
+def _select(plans: Iterable[Plan], accepts: PlanTest, limit: int | None = None) -> Work[list[Plan]]:
+    """Return the first plans that are accepted, and not empty."""
+    accepted: list[Plan] = []
+    for plan in filter(None, plans):
+        if (yield from accepts(plan)):
+            accepted.append(plan)
+        if len(accepted) == limit:
+            break
+    return accepted
+
+
+def _shrink(parts: Plan, wholes: Sequence[Plan], accepts: PlanTest) -> Work[list[Plan]]:
+    """List one small plan, if there is any: the needed part of a long one, or else one or two of `parts`.
 
     More changes are not always better. Restarting every server may lose a write that restarting one would keep.
     """
-    best = _drop_needless(next(filter(accepts, filter(None, wholes)), ()), accepts)
+    best = yield from _drop_needless(next(iter((yield from _select(wholes, accepts, 1))), ()), accepts)
     plainer = changes.merge_heals(best)
     # Two named links are still better than all links.
     sizes = [size for size in (1, 2) if not best or size < len(best)]
-    if plainer != best and accepts(plainer):
-        best = _drop_needless(plainer, accepts)
+    if plainer != best and (yield from accepts(plainer)):
+        best = yield from _drop_needless(plainer, accepts)
     small = (plan for size in sizes for plan in islice(combinations(parts, size), MAX_SMALL_PLANS))
-    if best := next(filter(accepts, small), best):
-        yield best
+    return (yield from _select(small, accepts, 1)) or ([best] if best else [])
 
 
-def _drop_needless(plan: Plan, accepts: Callable[[Plan], bool]) -> Plan:
+def _drop_needless(plan: Plan, accepts: Callable[[Plan], Work[bool]]) -> Work[Plan]:
     for change in plan[::-1]:
-        if (rest := tuple(other for other in plan if other is not change)) and accepts(rest):
+        if (rest := tuple(other for other in plan if other is not change)) and (yield from accepts(rest)):
             plan = rest
     return plan
 
 
-def _complete(case: DiagnosedWorld, plan: Plan) -> Cure | None:
+def _complete(case: DiagnosedWorld, plan: Plan) -> Work[Cure | None]:
     """Add what a manual network or manual timers need, and try exactly the advice that is given."""
     settings = case.world.settings
     if settings.network == "manual":
@@ -156,7 +173,7 @@ def _complete(case: DiagnosedWorld, plan: Plan) -> Cure | None:
         plans += [(*plan, timer) for timer in (*timers, change_setting(Cures.timers(), "timers", "auto"))]
     harmful = None
     for each in plans:
-        if (cure := _describe(case, each, case.try_draws(_actions(each)))) and cure.harm is None:
+        if (cure := _describe(case, each, (yield from case.try_draws(_actions(each))))) and cure.harm is None:
             return cure
         harmful = harmful or cure
     return harmful

@@ -6,6 +6,7 @@ from typing import Final
 
 from raft_core.analysis.facts.durations import format_time
 from raft_core.analysis.facts.reach import count, counted_voters
+from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.stalls.exchange import (
     PeerResponse,
     RequestRound,
@@ -31,18 +32,23 @@ MAX_UNFINISHED: Final = 8
 """The number of a server's attempts that are searched for one whose messages have all arrived or were lost."""
 
 
-class Elections:
-    """The attempts that began after the last won election, within `RECENT_STEPS` before a position."""
+def list_attempts(timeline: Timeline, branch: Branch, position: int) -> Work[list[RequestRound]]:
+    """Return each server's latest attempt since the last won election, within `RECENT_STEPS` before a position."""
+    steps: list[Step] = []
+    for earlier in range(position, max(0, position - RECENT_STEPS), -1):
+        step = timeline.step(branch, earlier)
+        if step is None or any(isinstance(event, BecameLeader) for event in step.events):
+            break
+        steps.append(step)
+        yield
+    return (yield from Elections(timeline, branch, position, steps[::-1]).latest_attempts())
 
-    def __init__(self, timeline: Timeline, branch: Branch, position: int) -> None:
-        self._timeline, self._branch = timeline, branch
-        self._steps: list[Step] = []
-        for earlier in range(position, max(0, position - RECENT_STEPS), -1):
-            step = timeline.step(branch, earlier)
-            if step is None or any(isinstance(event, BecameLeader) for event in step.events):
-                break
-            self._steps.append(step)
-        self._steps.reverse()
+
+class Elections:
+    """The attempts that began in some steps, which end at a position."""
+
+    def __init__(self, timeline: Timeline, branch: Branch, position: int, steps: list[Step]) -> None:
+        self._timeline, self._branch, self._steps = timeline, branch, steps
         self._transmissions = list_transmissions(self._steps, timeline.world(branch, position))
         self._starts = [
             (step, event)
@@ -51,13 +57,14 @@ class Elections:
             if isinstance(event, (ElectionStarted, PreVoteStarted))
         ]
 
-    def latest_attempts(self) -> list[RequestRound]:
+    def latest_attempts(self) -> Work[list[RequestRound]]:
         """Return each server's latest finished attempt, or else its latest one. The newest candidate comes first."""
         found = []
         for server in dict.fromkeys(start.server for _, start in reversed(self._starts)):
             attempts = islice(self._attempts_of(server), MAX_UNFINISHED)
             latest = next(attempts)
             found.append(latest if _is_finished(latest) else next(filter(_is_finished, attempts), latest))
+            yield
         return found
 
     def _attempts_of(self, server: ServerId) -> Iterator[RequestRound]:

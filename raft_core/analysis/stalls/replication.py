@@ -1,6 +1,7 @@
 """A leader's attempt to commit a test write."""
 
 from raft_core.analysis.facts.reach import count, counted_voters
+from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.stalls.case import DiagnosedWorld
 from raft_core.analysis.stalls.exchange import (
     PeerResponse,
@@ -26,7 +27,7 @@ from raft_core.role import LEADER, NEVER
 from raft_core.sim.step import happen
 
 
-def try_write(case: DiagnosedWorld, leader: ServerId) -> RequestRound:
+def try_write(case: DiagnosedWorld, leader: ServerId) -> Work[RequestRound]:
     """Give a running leader a write on a copy of the cluster, and describe how far it gets in an election timeout.
 
     The run itself may contain no write, and heartbeats show neither a stopped disk nor a follower that lags.
@@ -38,6 +39,7 @@ def try_write(case: DiagnosedWorld, leader: ServerId) -> RequestRound:
             leader, Attempts.no_writes(server=node.name, reason=clause.says, citation=cite(clause.citation)), (), ()
         )
     write = _Write(case, leader)
+    yield from write.play()
     responses = [write.response_of(voter) for voter in counted_voters(case.world, node) if voter != leader]
     holders = [each.servers[0] for each in responses if each.result == "agreed"]
     notes = list_notes(node, write.steps)
@@ -61,14 +63,20 @@ class _Write:
         self.steps = [trial.send_write(leader)]
         self.index = world.server(leader).node.log.last_index
         self._verdicts: dict[int, list[Verdict]] = {}
+        self._transmissions: list[Transmission] = []
+        self._until_us = world.time_us + trial.timeout_us
+
+    def play(self) -> Work[None]:
+        """Take the steps of an election timeout, or until the leader steps down."""
+        world, leader = self.world, self._leader
         world.listener = listener = Listener()
-        until_us = world.time_us + trial.timeout_us
         while world.server(leader).node.role.kind == LEADER and len(self.steps) < MAX_TRIAL_STEPS:
-            if not NEVER < world.next_us() <= until_us:
+            if not NEVER < world.next_us() <= self._until_us:
                 break
             listener.begin()
             self.steps.append(happen(world))
             self._verdicts[world.position] = listener.verdicts
+            yield
         self._transmissions = list_transmissions(self.steps, world)
 
     def response_of(self, voter: ServerId) -> PeerResponse:

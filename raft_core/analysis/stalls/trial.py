@@ -6,6 +6,7 @@ from typing import Final
 
 from raft_core.analysis.facts.durations import timing_of
 from raft_core.analysis.facts.reach import has_connected_majority, leaders_of
+from raft_core.analysis.reruns.work import Work, run_through
 from raft_core.analysis.stalls.disruption import explain_step_down
 from raft_core.check import Checks
 from raft_core.event import BecameLeader, ClientCompleted, SteppedDown, TransferEnded
@@ -92,17 +93,19 @@ class CureTrial:
             if self.commit is not None:
                 return
 
-    def run_until_leader_lasts(self) -> bool:
+    def run_until_leader_lasts(self) -> Work[bool]:
         """Continue after a commit, and return whether its leader stays, or else one of the next leaders that commit."""
         self._max_steps = self.steps_taken + MAX_TRIAL_STEPS
         for _ in range(MAX_LEADERS):
             if self.commit is None:
-                list(self.run_until_commit())
+                yield from run_through(self.run_until_commit())
             if (commit := self.commit) is None:
                 break
             steps = self.run_for(self._lasting_timeouts)
-            if self._still_leads(commit) and all(self._still_leads(commit) for _ in steps):
-                return True
+            while self._still_leads(commit):
+                if next(steps, None) is None:
+                    return True
+                yield
             self.commit, self._unasked = None, list(self._terms_led)
         return False
 

@@ -27,7 +27,6 @@ async def test_a_watcher_can_diagnose_any_position_without_changing_the_run(make
     room.owner, room.guide = Mock(), Mock()
     graded = await diagnosis_frame(room, room.branch, 1, 1, viewer.words)
     assert (graded.summary, graded.cures) == (answers[1]["summary"], [])
-    room.workers.close(wait=True)
 
 
 @pytest.mark.slow
@@ -42,7 +41,6 @@ async def test_a_removed_server_that_will_disrupt_has_cures_except_in_graded_wor
     assert (answer.stalled, answer.cures[0].script) == (False, "crash S3")
     room.owner, room.guide = Mock(), Mock()
     assert (await diagnosis_frame(*asked)).cures == []
-    room.workers.close(wait=True)
 
 
 @story

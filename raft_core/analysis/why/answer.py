@@ -41,7 +41,10 @@ def find_answers(run: Run, subject: Subject, limit: int | None = MAX_QUESTIONS) 
     if run.session.timeline.start.external is not None:
         return []
     position = max(subject.position, subject.now)
-    answers = list(islice(_list_answers(History(run, position), subject, is_complete=limit is None), limit))
+    history, is_complete = History(run, position), limit is None
+    answers = yield from history.search(
+        lambda: list(islice(_list_answers(history, subject, is_complete=is_complete), limit))
+    )
     yield
     own = _find_own_harm(run, subject)
     # An earlier harm is offered last, and does not take the place of a routine step's rules.

@@ -92,12 +92,7 @@ def _list_moments(
     history: History, reruns: Reruns, harm: Harm, causes: list[CausalMoment], last: CausalMoment
 ) -> Work[list[CausalMoment]]:
     """Return the causes, the harm, the events between and the needed actions, in the order in which they happened."""
-    traced: list[CausalMoment] = []
-    # The cause is reported even if the actions before it lie too far back.
-    with suppress(SearchLimitError):
-        for moment in _trace_setup(history, harm, causes[0], last):
-            traced.append(moment)
-            yield
+    traced = yield from history.search(lambda: list(_until_limit(_trace_setup(history, harm, causes[0], last))))
     events = [moment for moment in traced if moment.kind == "event"]
     events += _list_consequences(history, min(each.position for each in causes), events)
     actions: dict[int, CausalMoment] = {}
@@ -111,6 +106,12 @@ def _list_moments(
         settings = [moment for moment in traced if moment.kind == "setting"]
         origins = settings[:1] or (trace_variant(history, causes[0].position) if causes[0].instead else [])
     return sorted(dict.fromkeys([*origins, *causes, *events, last]), key=lambda moment: moment.position)
+
+
+def _until_limit(moments: Iterator[CausalMoment]) -> Iterator[CausalMoment]:
+    """Yield moments until the search gives up. A cause is reported even if the actions before it lie too far back."""
+    with suppress(SearchLimitError):
+        yield from moments
 
 
 def _describe_harm(history: History, harm: Harm) -> tuple[Phrase, CausalMoment]:

@@ -8,10 +8,11 @@ from collections.abc import Callable, Iterator
 from copy import copy
 from dataclasses import dataclass
 from itertools import count
-from typing import Final, TypeAlias
+from typing import Final, TypeAlias, TypeVar
 
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.reruns.run import Run
+from raft_core.analysis.reruns.work import Work
 from raft_core.event import BecameLeader, ElectionStarted
 from raft_core.ids import NOBODY, ServerId
 from raft_core.log import Log
@@ -22,6 +23,7 @@ from raft_core.sim.step import Step
 from raft_core.sim.timeline import KEEP_EVERY
 from raft_core.sim.world import World
 
+T = TypeVar("T")
 Condition: TypeAlias = Callable[[World], bool]
 Kinds: TypeAlias = tuple[type[Intervention], ...]
 
@@ -29,6 +31,25 @@ MAX_STEPS_READ: Final = 256
 """The length of a stretch, which covers an election timeout among nine servers."""
 MAX_LOOKUPS: Final = 200
 """The number of worlds and stretches of old steps that one subject may need. Each can take a millisecond."""
+STEPS_PER_PIECE: Final = 64
+"""The number of old steps that `History.search` may compute before it yields."""
+
+
+class _PieceEndedError(Exception):
+    """A search has used up the steps of its piece."""
+
+
+@dataclass(slots=True)
+class _Piece:
+    """The steps that a search may still compute before it yields, or None outside a search."""
+
+    steps_left: int | None = None
+
+    def spend(self, steps: int) -> None:
+        if self.steps_left is not None:
+            if self.steps_left <= 0:
+                raise _PieceEndedError
+            self.steps_left -= steps
 
 
 class SearchLimitError(Exception):
@@ -56,6 +77,7 @@ class History:
         self._steps: dict[int, Step] = {}
         self._periods: dict[int, LeaderPeriod | None] = {}
         self._lookups = count(1)
+        self._piece = _Piece()
         self.position = position
         self.records = [record for record in self._timeline.recorded(branch) if record.position <= position]
         self.committed_log = session.checks(branch).committed_log
@@ -70,21 +92,38 @@ class History:
         earlier.records = [record for record in self.records if record.position <= position]
         return earlier
 
+    def search(self, find: Callable[[], T]) -> Work[T]:
+        """Call a function without side effects that reads this history, in short pieces.
+
+        Each piece calls it again, and gets further, since the worlds and steps of the earlier calls are cached.
+        """
+        while True:
+            self._piece.steps_left = STEPS_PER_PIECE
+            try:
+                return find()
+            except _PieceEndedError:
+                pass
+            finally:
+                self._piece.steps_left = None
+            yield
+
     def world(self, position: int) -> World:
         """Return the world at a position."""
         if position not in self._worlds:
-            self._count_lookup()
             near = range(position - 1, position - position % KEEP_EVERY, -1)
             earlier = next((self._worlds[at] for at in near if at in self._worlds), None)
+            self._piece.spend(position - earlier.position if earlier else position % KEEP_EVERY)
+            self._count_lookup()
             self._worlds[position] = self._timeline.world(self._branch, position, earlier)
         return self._worlds[position]
 
     def step(self, position: int) -> Step:
         """Return the step that led to a position above 0."""
         if position not in self._steps:
+            before = self.world(position - 1)
+            self._piece.spend(1)
             if position % KEEP_EVERY == 0:
                 self._count_lookup()
-            before = self.world(position - 1)
             self._worlds[position], self._steps[position] = self._timeline.successor(self._branch, before)
         return self._steps[position]
 

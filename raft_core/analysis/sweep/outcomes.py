@@ -18,8 +18,10 @@ from raft_core.configuration import Configuration
 from raft_core.event import ConfigurationAppended
 from raft_core.ids import server_name
 from raft_core.machine import Command, in_short
+from raft_core.node import Node
 from raft_core.phrase import Phrase, Text
 from raft_core.sim.client import Operation
+from raft_core.sim.load import LOAD_CLIENTS
 
 SUCCESSES: Final = {
     each.key for each in (Bands.acknowledged, Bands.returns, Bands.finds_nothing, Bands.elected, Bands.change_finishes)
@@ -62,25 +64,37 @@ def judge_outcome(moved: MovedRun, subject: SweepSubject, since_us: int) -> Swee
 
 
 def is_settled(run: Run) -> bool:
-    """Return whether no client waits, the newest leader's log is applied, and nobody else can be elected."""
+    """Return whether no client waits, the newest leader's log is applied, and nobody else can be elected.
+
+    The background load never ends, so its newest writes don't count.
+    """
     world, availability = run.world(), run.status.latest.availability
     if availability is None or not availability.has_quorum or availability.rivals:
         return False
     # The status promises no commits under a changed rule. Under Raft, it withholds that if a leader may be deposed.
     if availability.verdict != "commits" and not world.settings.variant:
         return False
-    if any(client.pending for client in world.clients.values()) or not (leaders := leaders_of(world)):
+    is_waiting = any(client.pending for name, client in world.clients.items() if name not in LOAD_CLIENTS)
+    if is_waiting or not (leaders := leaders_of(world)):
         return False
     leader, reached = leaders[0].node, reach_of(world, leaders[0].id)
     others = (each for each in world.members() if each.id not in reached and each not in leaders)
     followers = [world.server(each).node for each in reached if each in leader.configuration.members]
     return (
-        all(
-            (each.current_term, each.last_applied) == (leader.current_term, leader.log.last_index) for each in followers
-        )
+        all(_has_caught_up(each, leader) for each in followers)
         and reaches_quorum(world, leaders[0])
         and not any(reaches_quorum(world, each) for each in others)
     )
+
+
+def _has_caught_up(node: Node, leader: Node) -> bool:
+    """Return whether a server has applied the leader's log, except for the background load of the leader's term."""
+    log, applied = leader.log, node.last_applied
+    if node.current_term != leader.current_term or applied >= log.last_index:
+        return (node.current_term, applied) == (leader.current_term, log.last_index)
+    rest = (entry.data for entry in log.entries(applied + 1, log.last_index))
+    is_in_term = applied > log.base_index and log.term_at(applied) == leader.current_term
+    return is_in_term and all(isinstance(each, Command) and each.client_id in LOAD_CLIENTS for each in rest)
 
 
 def _find_harm(run: Run, command: Command) -> HarmKind | None:

@@ -30,10 +30,12 @@ def choose_moments(random, row, bands):
 
 
 @pytest.mark.slow
-@pytest.mark.ci_sample("0", "2", "3", "7", "42")
-@pytest.mark.parametrize("seed", range(60))
+@pytest.mark.ci_sample("0", "2", "3", "7", "42", "61")
+@pytest.mark.parametrize("seed", range(70))
 def test_bands_agree_with_separate_runs(seed):
     random, script = Random(seed), random_script(seed)  # noqa: S311
+    if seed >= 60:
+        script = script.replace("timing=classroom", "timing=classroom load=1")
     run = judge(script)
     gesture = random.choice(list_gestures(run))
     subject = random.choice(finish(list_subjects(run, gesture[-1].position))[:2])

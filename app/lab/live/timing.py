@@ -98,11 +98,7 @@ def _prepare(room: Room, run: Run, gesture: list[Recorded], subject: int | None)
     subjects = yield from list_subjects(run, gesture[-1].position)
     sweep = Sweep(run, gesture, choose_subject(run, subjects, subject))
     filling = sweep.fill()
-    # A row knows its range, and can play any moment, once it has an outcome.
-    for _ in filling:
-        if all(row.outcomes for row in sweep.rows):
-            break
-        yield
+    yield from sweep.rows[0].fill_first(filling)
     return OpenSweep(sweep, subjects, room.answers.create(filling))
 
 
@@ -110,6 +106,7 @@ async def _play(room: Room, branch: Branch, frame: PreviewMove | MoveAction) -> 
     opened = await _open(room, branch, frame)
     sweep = opened.sweep
     row = sweep.rows[-1 if frame.with_raft else 0]
+    await room.answers.create(row.fill_first(opened.filling.work.join())).advance()
     if not row.outcomes:
         raise RequestError("sweep_limit", Errors.too_much_to_repeat(), where="action")
     time_us = frame.time_us if frame.time_us is None else row.clamp(frame.time_us)

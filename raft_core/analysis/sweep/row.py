@@ -2,9 +2,10 @@
 
 from bisect import bisect_left, bisect_right
 from dataclasses import dataclass
-from itertools import groupby, pairwise
+from itertools import groupby, pairwise, takewhile
 from typing import Final
 
+from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.sweep.gaps import Gap
 from raft_core.analysis.sweep.outcomes import SweepOutcome
 from raft_core.phrase import Phrase
@@ -74,6 +75,11 @@ class BandRow:
             Band(start, end, self.outcomes[start], self._name_border(previous.get(start), start))
             for start, end in pairwise([*starts, self._end_us])
         ]
+
+    def fill_first(self, filling: Work[None]) -> Work[None]:
+        """Advance the work that fills this row until it has an outcome. It can then play any moment of its range."""
+        if not self.outcomes:
+            yield from takewhile(lambda _: not self.outcomes, filling)
 
     def clamp(self, time_us: int) -> int:
         """Return the time in the row's range that is closest to another."""

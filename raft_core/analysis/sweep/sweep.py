@@ -136,10 +136,10 @@ class Sweep:
         yield from self._run.session.prepare_fork(self._run.branch, position)
         later = [each for each in self._records if each.position > position]
         yield from self._plan(own, MovedRun(self._run, position, later))
-        rows = [
-            self._try_moments(own),
-            *(chain(self._plan_raft(row, position), self._try_moments(row)) for row in others),
-        ]
+        trying = self._try_moments(own)
+        # The first band does not wait for the other row.
+        yield from own.fill_first(trying)
+        rows = [trying, *(chain(self._plan_raft(row, position), self._try_moments(row)) for row in others)]
         for _ in zip_longest(*rows):
             yield
 

@@ -77,12 +77,13 @@ def test_a_sweep_advances_only_while_it_is_asked_for(make_settings, monkeypatch)
         frame = {"type": "sweep", "request": 1, "branch": "main", "action": find_action(room, "isolate S1")}
         first = await ask(room, viewer, **frame)
         assert not first["is_complete"]
-        assert all(row["bands"] and row["is_sample"] for row in first["rows"])
+        assert [(len(row["bands"]), row["is_sample"]) for row in first["rows"]] == [(1, True), (0, True)]
         assert asyncio.all_tasks() == {asyncio.current_task()}
         assert await ask(room, room.enter("watch"), **frame) == first
 
         far = frame | {"type": "preview_move", "time_us": 10**12}
         assert "survives" in (await ask(room, viewer, **far))["says"]
+        assert "survives" in (await ask(room, viewer, **far, with_raft=True))["says"]
         with pytest.raises(RequestError, match="Only an action can be moved"):
             await ask(room, viewer, **frame | {"action": 5})
         with pytest.raises(RequestError) as refused:

@@ -1,19 +1,14 @@
 """`orbital-raft bench --timing`: how fast *Earlier or later?* responds, and how much it delays other rooms."""
 
 import asyncio
-import json
 from statistics import median
 from time import perf_counter
-from typing import Any, Final
+from typing import Final
 
+from app.cli.benchmarks.learner import Learner
+from app.cli.benchmarks.waiting import measure_waiting
 from app.common.memory import ServerCollector, tune_garbage_collector
-from app.common.monitoring.metrics import Metrics
-from app.common.settings import Settings
-from app.common.wire.browser import read_frame
-from app.common.wire.server import ServerFrame
-from app.lab.live.commands import handle_frame
 from app.lab.live.room import Room
-from raft_core.script import parse
 
 SET_UP: Final = "cluster S1 S2 S3 S4 S5 seed={seed} timing=classroom variant=commits_alone"
 MOVES: Final = ("timeout S1", "run 3s", "client c1 put x 1", "run 600ms", "isolate S1", "run 8s")
@@ -22,23 +17,15 @@ DRAGGED_MOMENTS: Final = 40
 ACTION_EVERY_S: Final = 0.05
 
 
-class _Learner:
-    """A room with a cut in its past, and the viewer who controls it."""
+class _Learner(Learner):
+    """A learner whose run has a cut in its past."""
 
     def __init__(self, seed: int) -> None:
-        self._room = Room(parse(SET_UP.format(seed=seed)).scenario, Settings(max_rate=1_000), Metrics())
-        self._viewer = self._room.enter("control")
+        super().__init__(SET_UP.format(seed=seed))
         self._action = 0
 
-    async def ask(self, **frame: object) -> dict[str, Any]:
-        text = json.dumps({"request": 1, "branch": "main", **frame})
-        reply = await handle_frame(self._room, self._viewer, read_frame(text, len(text)))
-        return dict(json.loads(reply.encode() if isinstance(reply, ServerFrame) else reply or "{}"))
-
     async def prepare(self) -> None:
-        for line in MOVES:
-            position = (await self.ask(type="intervene", directive=line, position=None, is_whole=True))["position"]
-            self._action = position if line.startswith("isolate") else self._action
+        self._action = await self.play(MOVES)
 
     async def sweep(self) -> list[float]:
         """Return the seconds until each reply, up to the complete one."""
@@ -65,7 +52,7 @@ class _NoRooms(list[Room]):
 
 
 def main() -> int:
-    """Time one learner's sweep and drag, and then a presenter's actions while a class sweeps."""
+    """Time one learner's sweep and drag, a presenter's actions while a class sweeps, and then longer runs."""
     tune_garbage_collector()
     asyncio.run(_measure())
     return 0
@@ -91,4 +78,5 @@ async def _measure() -> None:
     print(
         f"{STUDENTS} sweeps at once take {slowest_s:.1f} s, and delay an action by at most {1_000 * max(delays):.0f} ms"
     )
+    await measure_waiting()
     collector.cancel()

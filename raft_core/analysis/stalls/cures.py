@@ -155,7 +155,7 @@ def _shrink(parts: Plan, wholes: Sequence[Plan], accepts: PlanTest) -> Work[list
     return (yield from _select(small, accepts, 1)) or ([best] if best else [])
 
 
-def _drop_needless(plan: Plan, accepts: Callable[[Plan], Work[bool]]) -> Work[Plan]:
+def _drop_needless(plan: Plan, accepts: PlanTest) -> Work[Plan]:
     for change in plan[::-1]:
         if (rest := tuple(other for other in plan if other is not change)) and (yield from accepts(rest)):
             plan = rest

@@ -59,6 +59,11 @@ def fsync_us(world: World, server: Server) -> int:
     return (server.fsync or world.settings.fsync)[1]
 
 
+def format_seconds(time_us: int) -> str:
+    """Format a time as the lab's clock does, without the unit."""
+    return f"{time_us / 1_000_000:,.3f}"
+
+
 def format_time(time_us: int) -> str:
     """Format a time in whole milliseconds."""
     return told_duration(time_us // 1_000 * 1_000)

@@ -7,7 +7,7 @@ from functools import reduce
 from itertools import chain
 from typing import Final
 
-from raft_core.analysis.facts.durations import format_time
+from raft_core.analysis.facts.durations import format_seconds
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.reruns.other_run import OtherRun
 from raft_core.analysis.reruns.run import Run
@@ -83,7 +83,7 @@ def play_alternative(
     if change.with_raft:
         other, decision = yield from restore_rules(run, change.position, play)
         if (first := other.run.branch.fork_position + 1) < change.position:
-            notes.append(Outcomes.restored_earlier(format_time(run.world(first).time_us)))
+            notes.append(Outcomes.restored_earlier(format_seconds(run.world(first).time_us)))
     else:
         other = yield from OtherRun.without(run, change.position)
         for step in play(other):
@@ -136,5 +136,5 @@ def _describe_recurrence(run: Run, step: Step, answer: WhyAnswer) -> Phrase | No
         return None
     with suppress(SearchLimitError):
         if any(each.question == answer.question for each in explain_step(History(run, step.position), server)):
-            return Outcomes.happens(time=format_time(step.time_us), event=tell(event) or answer.says)
+            return Outcomes.happens(seconds=format_seconds(step.time_us), event=tell(event) or answer.says)
     return None

@@ -10,12 +10,14 @@ class Effects(Texts):
     with_action = Text("With it, {facts}.")
     without = Text("Without it, {facts}.")
     none = Text("Without it, the run ends with the same leader, roles and answers to clients.")
-    compared = Text("Both runs end at {time}.")
-    looked_ahead = Text("Both runs continue to {time} with no further actions.")
+    compared = Text("Both runs end at {seconds} s. The screen shows the run with the action.")
+    looked_ahead = Text(
+        "Both runs continue to {seconds} s with no further actions. The screen shows the run with the action."
+    )
 
     stuck = Text("no write can commit")
     can_commit = Text("writes can commit")
-    took = Text("{request} takes {time}")
+    took = Text("{request} takes {seconds} s")
     voters = Text("the voters are {servers}")
     voters_and_learners = Text("the voters are {servers}, with {learners} not voting")
     role = Text("{server} is {role} in term {term}")

@@ -8,7 +8,7 @@ from itertools import islice, repeat
 from typing import Final
 
 from raft_core import event as happened
-from raft_core.analysis.facts.durations import format_time
+from raft_core.analysis.facts.durations import format_seconds
 from raft_core.analysis.facts.reach import leaders_of
 from raft_core.analysis.reruns.other_run import OtherRun
 from raft_core.analysis.reruns.run import Run
@@ -69,7 +69,7 @@ def explain_effects(run: Run, action: int, last: int, *, looks_ahead: bool) -> W
         steps[each].append(step)
         end_us = step.time_us if taken == MAX_STEPS else end_us
         yield
-    ending = (Effects.looked_ahead if end_us > reached_us else Effects.compared)(format_time(end_us))
+    ending = (Effects.looked_ahead if end_us > reached_us else Effects.compared)(format_seconds(end_us))
     says = Outcomes.then(first=_describe_differences(same, other, action), second=ending)
     events = _list_new_events([each for each in steps[same] if each.position <= last], steps[other])
     moments = [action_at(History(run, action), action), *islice(events, MAX_MOMENTS - 1)]
@@ -130,7 +130,7 @@ def _list_facts(other: OtherRun, requests: list[Command]) -> Iterator[tuple[Hash
             result = operation.result if command.op == "get" else None
             yield command, _Fact((operation.outcome, result), describe_request(other, command))
             if operation.outcome == "ok" and (took_us := operation.completed_at_us - operation.invoked_at_us):
-                says = Effects.took(request=name_request(command), time=format_time(took_us))
+                says = Effects.took(request=name_request(command), seconds=format_seconds(took_us))
                 yield (command, "took"), _Fact(None, says, took_us)
         else:
             yield command, _Fact(None, Outcomes.not_sent(name_request(command)))

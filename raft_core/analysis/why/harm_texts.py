@@ -103,7 +103,7 @@ class Outcomes(Texts):
     returns = Text("the read returns {value}")
     finds_nothing = Text("the read finds no value")
 
-    happens = Text("Without that action, it happens anyway, at {time}: {event}")
+    happens = Text("Without that action, it happens anyway, at {seconds} s: {event}")
     other_write = Text("In that run, {facts}.")
     restored_earlier = Text("The changed rule went wrong earlier too, so this run uses Raft's rule from {time} on.")
     unsafe = Text("Safety is broken in that run too: {finding}")

@@ -96,12 +96,12 @@ def test_the_most_important_difference_is_named(script, action, key, transcript)
 def test_a_look_ahead_says_so_and_has_no_moment_in_the_future(transcript):
     answer = ask("isolate S1", "isolate S1", looks_ahead=True)
     transcript.add(answer.says)
-    assert list_values(Effects.looked_ahead, "time", answer.says) == ["15s"]
+    assert list_values(Effects.looked_ahead, "seconds", answer.says) == ["15.000"]
     assert len(answer.moments) == 1
     assert Effects.none.key in list_keys(ask("isolate S1", "isolate S1").says)
 
 
 def test_a_long_run_is_compared_only_up_to_the_limit(monkeypatch):
     monkeypatch.setattr(effects, "MAX_STEPS", 20)
-    (time,) = list_values(Effects.compared, "time", ask("crash S2; run 30s", "crash S2").says)
-    assert 3 < float(time.removesuffix("s")) < 6
+    (time,) = list_values(Effects.compared, "seconds", ask("crash S2; run 30s", "crash S2").says)
+    assert 3 < float(time) < 6

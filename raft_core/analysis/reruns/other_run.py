@@ -12,7 +12,7 @@ from raft_core.event import ClientCompleted, ClientInvoked
 from raft_core.machine import Command
 from raft_core.role import NEVER
 from raft_core.sim.client import Operation
-from raft_core.sim.intervention import Intervention, Isolate, Partition, SetSetting
+from raft_core.sim.intervention import Intervention, Isolate, Partition, Refusal, SetSetting
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import MAX_SETTLE_STEPS, Recorded
 
@@ -28,14 +28,14 @@ class OtherRun:
     """A fork at a position, in a copy of the session, so that it counts towards none of a room's limits.
 
     `later` are the actions to repeat. `impossible` has the positions of those that are then refused, and `refusals`
-    the rules that refused them.
+    the reason for each.
     """
 
     def __init__(self, original: Run, position: int, later: list[Recorded]) -> None:
         self.original = original
         self.run = original.fork(position)
         self.impossible: list[int] = []
-        self.refusals: frozenset[str] = frozenset()
+        self.refusals: tuple[Refusal, ...] = ()
         self.fork_position = position
         self._later = later
         self._delay_us = 0
@@ -162,7 +162,7 @@ class OtherRun:
         step = self.run.session.intervene(self.run.branch, action)
         if isinstance(step, Step):
             return self._add(step)
-        self.refusals |= {step.rule}
+        self.refusals += (step,)
         return None
 
     def _match_request(self, record: Recorded, step: Step | None) -> None:

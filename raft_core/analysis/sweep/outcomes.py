@@ -57,7 +57,8 @@ def judge_outcome(moved: MovedRun, subject: SweepSubject, since_us: int) -> Swee
     elif request := moved.find_request(subject.command):
         says = _describe_request(moved.run, request)
     else:
-        says = Bands.client_busy() if "operation_pending" in moved.refusals else Bands.not_sent()
+        is_busy = any(each.rule == "operation_pending" for each in moved.refusals)
+        says = Bands.client_busy() if is_busy else Bands.not_sent()
     if harm := next((each for each in moved.run.status.latest.harms if each.time_us >= since_us), None):
         return SweepOutcome(getattr(OtherHarms, harm.kind)(says), harm.kind)
     return SweepOutcome(says)

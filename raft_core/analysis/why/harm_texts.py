@@ -105,10 +105,10 @@ class Outcomes(Texts):
 
     happens = Text("Without that action, it happens anyway, at {seconds} s: {event}")
     other_write = Text("In that run, {facts}.")
-    restored_earlier = Text("The changed rule went wrong earlier too, so this run uses Raft's rule from {time} on.")
+    restored_earlier = Text(
+        "The changed rule went wrong earlier too, so this run uses Raft's rule from {seconds} s on."
+    )
     unsafe = Text("Safety is broken in that run too: {finding}")
-    impossible = Text("This later action is no longer possible: {action}")
-    several_impossible = Text("This later action and {count} more are no longer possible: {action}")
 
 
 class Upheld(Texts):

@@ -6,12 +6,12 @@ from typing import Final
 from raft_core.analysis.facts.reach import leaders_of
 from raft_core.analysis.reruns.other_run import OtherRun
 from raft_core.analysis.reruns.run import Run
+from raft_core.analysis.why.dropped import list_dropped
 from raft_core.analysis.why.entries import find_entry, name_entry
 from raft_core.analysis.why.harm_texts import Outcomes, Upheld
 from raft_core.analysis.why.harms import LOST, is_doomed, list_unsafe
 from raft_core.analysis.why.history import leads
 from raft_core.analysis.why.model import Harm, WhyAnswer
-from raft_core.analysis.why.moments import describe_action
 from raft_core.check import Finding
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.log import Log
@@ -40,10 +40,7 @@ def list_notes(other: OtherRun, answer: WhyAnswer, command: Command | None, last
         yield Outcomes.other_write(describe_request(other, write))
     if isinstance(answer.about, Harm) and (unsafe := list_unsafe(other.run)):
         yield Outcomes.unsafe(unsafe[-1].says)
-    if other.impossible:
-        first = describe_action(other.original.step(other.impossible[0]))
-        more = len(other.impossible) - 1
-        yield Outcomes.several_impossible(action=first, count=more) if more else Outcomes.impossible(first)
+    yield from list_dropped(other, last)
 
 
 def _list_facts(other: OtherRun, answer: WhyAnswer, command: Command | None, server: ServerId) -> Iterator[Phrase]:

@@ -55,7 +55,7 @@ def directives_of(room):
     ("script", "question", "server", "action", "says"),
     [
         ("crash S1; run 1s", "start an election", None, "crash S1", "S1 still leads term 1, and S"),
-        ("crash S1; run 1s; restart S1", "start an election", None, "crash S1", "possible: S1 restarted from its"),
+        ("crash S1; run 1s; restart S1", "start an election", None, "crash S1", "drops an action: S1 restarted from"),
         ("cut S1>S2; run 1ms; isolate S2; run 1s", "S2 start an election", None, "cut S1>S2", "it happens anyway, at"),
         ("crash S1; crash S2; run 1s", "hasn't S3 won", "S3", "crash S2", "leads term 2"),
         ("pause S1; timeout S2; settle", "is S2 the leader", None, "timeout S2", "S2 is a follower in term 1"),

@@ -62,9 +62,10 @@ async def timing_frame(room: Room, branch: Branch, frame: SweepAction, words: Wo
 
 async def moved_run_frame(room: Room, branch: Branch, frame: PreviewMove, words: Words) -> str:
     """Return the encoded `other_run` frame for one moment. The room does not change."""
-    sweep, moved = await _play(room, branch, frame)
-    says, end = words(sweep.judge(moved).says), end_keyframe(moved.run)
-    return orjson.dumps({"type": "other_run", "request": frame.request, "says": says, "end": end}).decode()
+    sweep, moved = await play_moved_run(room, branch, frame)
+    texts = {"says": words(sweep.judge(moved).says), "notes": " ".join(map(words, sweep.list_notes(moved)))}
+    reply = {"type": "other_run", "request": frame.request, **texts, "end": end_keyframe(moved.run)}
+    return orjson.dumps(reply).decode()
 
 
 async def keep_moved_run(room: Room, branch: Branch, frame: MoveAction) -> Phrase:
@@ -72,7 +73,7 @@ async def keep_moved_run(room: Room, branch: Branch, frame: MoveAction) -> Phras
     if room.guide is not None:
         # A lesson judges each new branch as the learner's own work.
         raise RequestError("not_here", Errors.no_moved_run_in_lesson(), where="type")
-    sweep, moved = await _play(room, branch, frame)
+    sweep, moved = await play_moved_run(room, branch, frame)
     if frame.time_us == sweep.gesture[0].time_us and not frame.with_raft:
         branching.activate(room, branch)
     else:
@@ -102,7 +103,8 @@ def _prepare(room: Room, run: Run, gesture: list[Recorded], subject: int | None)
     return OpenSweep(sweep, subjects, room.answers.create(filling))
 
 
-async def _play(room: Room, branch: Branch, frame: PreviewMove | MoveAction) -> tuple[Sweep, MovedRun]:
+async def play_moved_run(room: Room, branch: Branch, frame: PreviewMove | MoveAction) -> tuple[Sweep, MovedRun]:
+    """Return the run of one moment with its sweep."""
     opened = await _open(room, branch, frame)
     sweep = opened.sweep
     row = sweep.rows[-1 if frame.with_raft else 0]

@@ -5,6 +5,7 @@ from itertools import chain, islice, zip_longest
 from typing import Final
 
 from raft_core.analysis.facts.durations import timing_of
+from raft_core.analysis.facts.reach import leaders_of
 from raft_core.analysis.reruns.moved_run import MovedRun
 from raft_core.analysis.reruns.other_run import list_gesture
 from raft_core.analysis.reruns.run import Run
@@ -14,6 +15,8 @@ from raft_core.analysis.sweep.outcomes import SweepOutcome, is_settled, judge_ou
 from raft_core.analysis.sweep.row import BandRow
 from raft_core.analysis.sweep.subjects import NEARBY_STEPS, SweepSubject
 from raft_core.analysis.sweep.texts import Bands, Sweeps
+from raft_core.analysis.why.dropped import list_dropped
+from raft_core.phrase import Phrase
 from raft_core.settings import CLIENT_TIMEOUT_US
 from raft_core.sim import intervention as actions
 from raft_core.sim.timeline import Recorded
@@ -129,6 +132,16 @@ class Sweep:
         if not moved.is_omitted and not all(moved.repeated[each.position] for each in self.gesture):
             return SweepOutcome(Bands.impossible())
         return judge_outcome(moved, self.subject, self._start_us)
+
+    def list_notes(self, moved: MovedRun) -> Iterator[Phrase]:
+        """Yield what the outcome doesn't say: who leads in the end if the winner doesn't, and the dropped actions."""
+        winners, leaders = moved.run.checks.leaders, leaders_of(moved.run.world())
+        won = min((each for each in winners if each >= self.subject.term), default=0) if self.subject.term else 0
+        if won and not leaders:
+            yield Sweeps.no_leader_left()
+        elif won and (leader := leaders[0].node).current_term != won:
+            yield Sweeps.later_leader(server=leader.name, term=leader.current_term)
+        yield from list_dropped(moved, self._last)
 
     def _fill_rows(self) -> Work[None]:
         own, *others = self.rows

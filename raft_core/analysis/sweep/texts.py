@@ -13,6 +13,8 @@ class Sweeps(Texts):
     got_entry = Text("{server} got {entry}.")
     got_message = Text("A message from {source} reached {server}.")
     sent_heartbeats = Text("{server} sent heartbeats.")
+    later_leader = Text("By then, {server} leads term {term}.")
+    no_leader_left = Text("By then, nobody leads.")
 
 
 class Bands(Texts):

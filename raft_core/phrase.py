@@ -50,6 +50,11 @@ class Phrase(str):
         return {"key": self.key, "values": {name: value_document(value) for name, value in self.values.items()}}
 
 
+def translatable(text: str) -> Phrase:
+    """Return a text without a key, such as a variant's title, as a phrase that is translated by its English."""
+    return text if isinstance(text, Phrase) else Phrase(text, english=text)
+
+
 def value_document(value: Value) -> object:
     """Serialize a value of a phrase, which can be a phrase itself."""
     return {"says": str(value), "said": value.document()} if isinstance(value, Phrase) and value.key else value

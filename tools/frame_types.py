@@ -286,7 +286,7 @@ def generate() -> dict[Path, str]:
     room.add_union("BrowserFrame", "A frame from the browser, before the socket adds `request`.", sent)
     numbered = [frame_type(frame) for frame in browser.BROWSER_FRAMES if "request" in frame.model_fields]
     room.add_set("NUMBERED", "The types of the frames that need a `request` number, which the reply repeats.", numbered)
-    room.add_set("HARMLESS_VERBS", "The verbs of Raft script that disturb no lesson and need no undo.", HARMLESS_VERBS)
+    room.add_set("HARMLESS_VERBS", "The verbs of Raft script that disturb no lesson.", HARMLESS_VERBS)
     room.add_set("UNSAFE_PROPERTIES", "The properties whose violation is harm.", sorted(UNSAFE_PROPERTIES))
     new = assignments.NewAssignment(kind="homework", title="")
     files["assignments.js"].add_defaults(

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from app.cli.argument_types import whole_number
 from app.cli.files import FileError, check_writable, print_error, read_bytes, write_text
 from app.cli.other_commands import suggest_command
+from raft_core.analysis.facts.action_sentences import describe_action_at
 
 if TYPE_CHECKING:
     from raft_core.script import Outcome, Place, Script, ScriptError
@@ -124,7 +125,8 @@ def _print_explanation(outcome: Outcome, position: int) -> None:
         return
     timeline = session.timeline
     step = timeline.step(branch, position)
-    told = account(timeline.world(branch, position), step, None, timeline.explain(branch, position))
+    action = describe_action_at(timeline, branch, position)
+    told = account(timeline.world(branch, position), step, None, timeline.explain(branch, position), action=action)
     directive = f" [{step.cause.directive}]" if step and step.cause.directive else ""
     print(f"{told.headline}{directive}", told.text, sep="\n")
 

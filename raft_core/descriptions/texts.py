@@ -92,18 +92,3 @@ class Details(Texts):
     count = Text("That is {votes} of the {needed} needed.")
     may_still_happen = Text("It doesn't know the write's outcome.")
     stale = Text("The value is stale: {key} had a newer value before the read began.")
-
-
-class Links(Texts):
-    """Sentences for links that were cut, healed or changed in the same step."""
-
-    isolated = Text("{server} was cut off from all other servers.")
-    cut = Text("The link from {source} to {target} was cut.")
-    cut_both_ways = Text("The link between {one} and {other} was cut.")
-    many_cut = Text("{number} links were cut.")
-    healed = Text("The link from {source} to {target} was healed.")
-    healed_both_ways = Text("The link between {one} and {other} was healed.")
-    many_healed = Text("{number} links were healed.")
-    changed = Text("The link from {source} to {target} was changed.")
-    changed_both_ways = Text("The link between {one} and {other} was changed.")
-    many_changed = Text("{number} links were changed.")

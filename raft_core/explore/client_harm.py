@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterator, Mapping
 from itertools import combinations
 from typing import Final
 
+from raft_core.analysis.facts.losses import LossJudge
 from raft_core.machine import Result, in_short
 from raft_core.node import Node
 from raft_core.phrase import Phrase, Text, Texts
@@ -41,13 +42,12 @@ def _stale_read(world: World) -> Phrase | None:
 
 
 def _outdated_read(world: World, text: Text, *, is_lost: bool) -> Phrase | None:
-    """Describe a read that misses a confirmed write. The write is lost if no leader of the latest term has it."""
-    nodes = _running(world)
-    term = max([node.current_term for node in nodes], default=0)
-    leaders = [node for node in nodes if node.role.kind == LEADER and node.current_term == term]
+    """Describe a read that misses an acknowledged write, which is lost or not."""
+    judge = LossJudge(world, is_broken=True)
     for read in _operations(world, "ok"):
         write = last_write(world, read) if read.is_stale else None
-        if write is not None and is_lost == (bool(leaders) and not any(_has(node, write) for node in leaders)):
+        loss = judge.find_loss(write.command, write.index) if write is not None else None
+        if write is not None and is_lost == (loss is not None and not loss.is_disputed):
             return text(
                 writer=write.command.client_id,
                 write=in_short(write.command),
@@ -142,14 +142,6 @@ def _operations(world: World, outcome: str | None = None) -> Iterator[Operation]
         for operation in (client.pending, *client.recent):
             if operation is not None and outcome in (None, operation.outcome):
                 yield operation
-
-
-def _has(node: Node, write: Operation) -> bool:
-    """Return whether a write is in a server's log, or in the part that its snapshot replaces."""
-    log = node.log
-    return write.index <= log.base_index or (
-        write.index <= log.last_index and log.entry(write.index).data == write.command
-    )
 
 
 def _have_diverged(one: Node, other: Node) -> bool:

@@ -10,13 +10,12 @@ from dataclasses import replace
 from itertools import product
 from typing import Final
 
+from raft_core.analysis.facts.losses import find_losses
 from raft_core.check import Checks
-from raft_core.check.history import PENDING
 from raft_core.check.texts import Found as Sentences
 from raft_core.explore.search import Found, Plan
 from raft_core.ids import SERVER_NAMES
-from raft_core.log import Log
-from raft_core.machine import WRITES, Command, in_short
+from raft_core.machine import in_short
 from raft_core.quorum import majority
 from raft_core.script.parse import parse
 from raft_core.script.run import run_silently
@@ -169,14 +168,5 @@ def _two_leaders(_world: World, checks: Checks) -> str:
 
 def _lost_write(world: World, checks: Checks) -> str:
     """Describe the first confirmed write that is in no log, or return an empty string."""
-    logs = [server.node.log.whole for server in world.members()]
-    for call in checks.history:
-        is_confirmed = call.completed != PENDING and call.command.op in WRITES
-        if is_confirmed and not any(_may_have(log, call.command) for log in logs):
-            return Sentences.confirmed_write_lost(client=call.client, write=in_short(call.command))
-    return ""
-
-
-def _may_have(log: Log, command: Command) -> bool:
-    """Return whether a log has a command, or an installed snapshot that may contain it."""
-    return log.base_index > 0 or any(entry.data == command for entry in log.entries(1, log.last_index))
+    gone = (call for call, loss in find_losses(world, checks).items() if not loss.holders)
+    return next((Sentences.confirmed_write_lost(client=each.client, write=in_short(each.command)) for each in gone), "")

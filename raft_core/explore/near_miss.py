@@ -31,7 +31,7 @@ def find_near_miss(run: Run, goal: str) -> Work[NearMiss | None]:
     gestures = list_gestures(run)
     kinds = FAULTS, (actions.Restart, actions.Resume, actions.HealLink, actions.HealEverything)
     for kind in kinds:
-        gesture = next((each for each in reversed(gestures) if isinstance(each[-1].intervention, kind)), None)
+        gesture = next((each for each in reversed(gestures) if isinstance(each[0].intervention, kind)), None)
         if gesture and (found := (yield from _try_moving(run, gesture, goal))):
             return None if found.time_us == gesture[0].time_us else found
     return None

@@ -43,6 +43,11 @@ class Network:
         """The directions that are cut or have overrides, sorted."""
         return [divmod(key, 10) for key in sorted({*self._cut, *self.links})]
 
+    @property
+    def has_cuts(self) -> bool:
+        """Whether any direction is cut."""
+        return bool(self._cut)
+
     def is_cut(self, source: ServerId, target: ServerId) -> bool:
         """Return whether the link from `source` to `target` is cut."""
         return source * 10 + target in self._cut

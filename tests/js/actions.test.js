@@ -241,6 +241,7 @@ Deno.test("undo reverts the last intervention even if time has passed", () => {
     time_us,
     delta,
     cause: { ...steps[0].cause, kind: "intervention" },
+    action: { first: position, kind: "crash" },
   }));
   send({ type: "act", text: "crash S1; crash S2; play 2s", step: "one", id: "one/0" });
   receive({ type: "steps", branch: "main", steps: lines, time_us: 3_500_000 });

@@ -58,6 +58,6 @@ Deno.test("no suggestion is made under a changed rule, after a violation or duri
 Deno.test("the leader is to be dragged away only if the others can elect another", () => {
   const [state, stale] = [cluster("commits"), SUGGESTIONS[2]];
   assert.equal(instruction(stale, state, false, false), "Try: drag the leader away from the others.");
-  state.servers.S1.up = state.servers.S2.up = false;
+  Object.assign(state.status?.availability ?? {}, { group: ["S3", "S4", "S5"] });
   assert.equal(instruction(stale, state, false, false), "Try: bring back the servers that are down or cut off.");
 });

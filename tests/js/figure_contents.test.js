@@ -1,6 +1,8 @@
 // The contents of a step's figure, and the extra marks on its timeline.
 
 import assert from "node:assert/strict";
+import { setPhrases } from "../../static/js/raft/phrases.js";
+import { SENTENCES } from "./fixtures/event_sentences.js";
 import { isAboutOthers, omits, shownViolations } from "../../static/js/views/figure/contents.js";
 import { describeChangedSettings, describePast, describeTiming } from "../../static/js/views/figure/earlier.js";
 import { describeCauses } from "../../static/js/views/figure/messages.js";
@@ -159,9 +161,12 @@ Deno.test("a figure's time has its step and the last three elections", () => {
 });
 
 Deno.test("a figure lists the latest value of each setting that its step has changed", () => {
-  const changes = [["loss", "5%"], ["latency", "1s"], ["timers", "manual"], ["latency", "3s..4s"]];
-  const changed = after(...changes.map(([key, value]) => ({ kind: "SettingChanged", key, value })));
-  assert.deepEqual(describeChangedSettings(changed), ["A message now takes 3s–4s."]);
+  const changes = [["loss", "5%"], ["latency", "1s"], ["timers", "manual"], ["latency", "3s to 4s"]];
+  const events = changes.map(([key, value]) => {
+    return { kind: "SettingChanged", key, value, sentence: { key: `changed.${key}`, values: { value } } };
+  });
+  setPhrases(SENTENCES);
+  assert.deepEqual(describeChangedSettings(after(...events)), ["A message now takes 3s to 4s."]);
 });
 
 Deno.test("long logs show the commands that a figure names, unless its entries would not fit together", () => {

@@ -1,7 +1,6 @@
 // The sentence that says what is going on, and the size of the log cells.
 
 import assert from "node:assert/strict";
-import { withLinksAfter } from "../../static/js/raft/partitions.js";
 import { setPhrases } from "../../static/js/raft/phrases.js";
 import { createNewsFinder } from "../../static/js/views/headline/news.js";
 import { cellSize, MIN_WIDTHS } from "../../static/js/views/logs/cell_size.js";
@@ -116,51 +115,6 @@ Deno.test("a broken property is alarming news, unless it would answer the open q
   const violations = [{ property: "election_safety", position: 2, time_us: 0, servers: [], says: "Two leaders." }];
   assert.deepEqual(news([WINS, { violations }]), { says: "Safety broken: Two leaders.", position: 2, alarming: true });
   assert.equal(news([WINS, { violations }], undefined, { awaitsAnswer: true }).position, 1);
-});
-
-/**
- * Return the news after each of some scripts, whose lines are one step each.
- * @param {string[]} scripts
- */
-function newsOfGestures(scripts) {
-  const states = [initialState()];
-  /** @type {Step[]} */
-  const steps = [];
-  const find = createNewsFinder();
-  return scripts.map((script) => {
-    for (const directive of script.split("; ")) {
-      const before = states[steps.length];
-      const state = withLinksAfter(before, directive);
-      const events = state.links.flatMap(({ from, to, up }, i) =>
-        up === before.links[i].up ? [] : { kind: up ? "LinkHealed" : "LinkCut", from, to }
-      );
-      const [{ kind, from, to }] = events;
-      const key = `links.${kind === "LinkCut" ? "cut" : "healed"}${events.length > 1 ? "_both_ways" : ""}`;
-      Object.assign(events[0], { sentence: { key, values: { source: from, target: to, one: from, other: to } } });
-      const cause = { kind: "intervention", says: "", directive };
-      steps.push(/** @type {Step} */ ({ position: states.length, time_us: 0, cause, events, delta: {} }));
-      states.push(state);
-    }
-    const position = steps.length;
-    return find({ branch: "main", steps, position, state: states[position], stateAt: (at) => states[at] }).says;
-  });
-}
-
-Deno.test("one gesture gets one sentence, about what it did to the sides", () => {
-  const dragToS1 = "cut S2-S5; cut S3-S5; cut S4-S5; heal S1-S5";
-  assert.deepEqual(
-    newsOfGestures(["cut S3-S4", "isolate S1", dragToS1, "heal S3-S4", "partition S1 S2 S3 S4 | S5", "heal"]),
-    [
-      "The link between S3 and S4 was cut.",
-      "S1 was cut off from all other servers.",
-      "S1 and S5 are cut off from the rest.",
-      "The link between S3 and S4 was healed.",
-      "S1 rejoined. S5 is alone.",
-      "Every link works again.",
-    ],
-  );
-  assert.deepEqual(newsOfGestures(["cut S1>S2"]), ["The link from S1 to S2 was cut."]);
-  assert.equal(newsOfGestures(["cut S2-S3", "heal S2>S3"])[1], "The link is now cut only from S3 to S2.");
 });
 
 Deno.test("a retry is announced when a leader takes it", () => {

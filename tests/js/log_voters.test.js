@@ -1,6 +1,7 @@
 // The columns of voters in the table of logs, and the spellings in its cells.
 
 import assert from "node:assert/strict";
+import { statusOf } from "../../static/js/raft/status.js";
 import { needsVoters } from "../../static/js/state/layout.js";
 import { spaced } from "../../static/js/raft/commands.js";
 import { setCommitted } from "../../static/js/raft/committed.js";
@@ -170,6 +171,7 @@ Deno.test("a note names the voters that keep a side from its majority", () => {
   const state = cluster(using(OLD, JOINT), { S1: leading(2, "45"), S2: using(OLD), S3: using(OLD) });
   const isLeft = (/** @type {string} */ id) => ids("23").includes(id);
   state.links = state.links.map((link) => ({ ...link, up: isLeft(link.from) === isLeft(link.to) }));
+  state.status = { ...statusOf(state), unreached: { S1: ["S2", "S3"] } };
   assert.equal(tableOf(state).notes.at(-1), "S1 can't reach S2 and S3.");
   assert.equal(tableOf(state, { awaitsAnswer: true }).notes.length, 0);
 });

@@ -1,6 +1,7 @@
 // Context menus: their script lines, and the reasons for disabled items.
 
 import assert from "node:assert/strict";
+import { statusOf } from "../../static/js/raft/status.js";
 import { clusterMenu } from "../../static/js/input/cluster_menus.js";
 import { completions } from "../../static/js/input/completions.js";
 import { menuFor } from "../../static/js/input/menus.js";
@@ -260,6 +261,7 @@ Deno.test("the menu of a move calls an empty AppendEntries a heartbeat", () => {
 Deno.test("every way of removing a running server offers to shut it down, and does so by default", () => {
   const state = structuredClone(leading);
   state.servers.S1.up = false;
+  state.status = { ...statusOf(state), working: ["S2", "S3", "S4", "S5"] };
   const free = (changes = {}, settings = {}) => /** @type {ViewModel} */ ({
     ...model({ ...state, settings: { ...state.settings, ...settings } }),
     role: "control",

@@ -84,20 +84,11 @@ Deno.test("describe summarizes the whole cluster", () => {
   assert.ok(describe(end).startsWith("Safety is broken. Term 2."));
 });
 
-Deno.test("links that are cut together are described as a partition", () => {
-  const state = initialState();
-  const side = new Set(["S1", "S2"]);
-  /** @type {Event[]} */
-  const cuts = [];
-  state.links = state.links.map((link) => {
-    if (side.has(link.from) === side.has(link.to)) return link;
-    cuts.push({
-      kind: "LinkCut",
-      from: link.from,
-      to: link.to,
-      sentence: { key: "links.many_cut", values: { number: 6 } },
-    });
-    return { ...link, up: false };
-  });
-  assert.deepEqual(narrate(step(cuts), state, initialState()), ["S1 and S2 are cut off from the rest."]);
+Deno.test("the links that an action cuts get the action's sentence", () => {
+  /** @type {Event} */
+  const cut = { kind: "LinkCut", from: "S1", to: "S3", sentence: { key: "links.many_cut", values: { number: 6 } } };
+  const sentence = { key: "links.cut_off", values: { servers: "S1 and S2" } };
+  const action = { first: 1, kind: /** @type {const} */ ("cut"), sentence };
+  assert.deepEqual(narrate({ ...step([cut]), action }), ["S1 and S2 are cut off from the rest."]);
+  assert.deepEqual(narrate(step([cut])), ["6 links were cut."]);
 });

@@ -55,7 +55,7 @@ Deno.test("a stuck joint configuration names only the voters of which too few ar
   const state = leading([8], 0);
   state.servers.S5.quorums = [{ voters: ["S1", "S2", "S5"], needed: 2 }, { voters: ["S3", "S4", "S5"], needed: 2 }];
   const availability = { verdict: "stuck", informed: "S5", group: [], obstacle: "down", may_have_leader: true };
-  Object.assign(state, { status: { availability, removed: [], leaders: {} } });
+  Object.assign(state, { status: { availability, removed: [], leaders: {}, working: [] } });
   const without = (/** @type {string[]} */ ...down) => {
     for (const [id, server] of Object.entries(state.servers)) server.up = !down.includes(id);
     return describeAvailability(state).says.split(". ")[0];

@@ -3,7 +3,6 @@
 import assert from "node:assert/strict";
 import { clusterMenu } from "../../static/js/input/cluster_menus.js";
 import { layoutOf } from "../../static/js/state/layout.js";
-import { createBrokenEntries } from "../../static/js/views/logs/broken.js";
 import { pointedEntries, serversNamedIn } from "../../static/js/views/pointing.js";
 import { separateHues, TermHues } from "../../static/js/views/term_colours.js";
 import { electionStory, initialState } from "./fixtures/cluster_story.js";
@@ -126,56 +125,4 @@ Deno.test("two sides that count their terms at different speeds never share a co
       assert.equal(terms.hues.get(fast), kept);
     }
   }
-});
-
-/**
- * Return a cluster in which S3 leads term 3.
- * @param {number[][]} logs the terms of the entries of S1, S2 and S3
- * @param {boolean} violated
- * @returns {State}
- */
-function cluster(logs, violated) {
-  const state = initialState();
-  const servers = logs.map((terms, at) => {
-    const server = state.servers[`S${at + 1}`];
-    const entries = terms.map((term, place) => /** @type {Entry} */ ({
-      index: place + 1,
-      term,
-      kind: "noop",
-      data: null,
-    }));
-    return [`S${at + 1}`, { ...server, term: 3, commit_index: 0, log: { ...server.log, entries } }];
-  });
-  const violations = violated
-    ? [{ property: "leader_completeness", position: 1, time_us: 0, servers: [], says: "" }]
-    : [];
-  return { ...state, servers: Object.fromEntries(servers), violations };
-}
-
-/** @type {Event[]} */
-const EVENTS = [{ kind: "CommitAdvanced", server: "S1", old: 0, new: 2 }, {
-  kind: "EntriesTruncated",
-  server: "S1",
-  first_index: 2,
-  last_index: 3,
-}];
-const steps = EVENTS.map((event, at) => /** @type {Step} */ ({ position: at + 1, events: [event] }));
-/**
- * @param {State} state
- * @param {number} position
- */
-const broken = (state, position) => createBrokenEntries()({ branch: "main", steps, position }, state, "S3", [1, 9]);
-
-Deno.test("every copy of a committed entry that the leader lacks is marked, even after a crash has reset commitIndex", () => {
-  const marks = broken(cluster([[1, 2, 2], [1, 2], [1, 3]], true), 1);
-  assert.deepEqual([...marks.values()].map(({ doomed }) => doomed), [[2], [2], []]);
-  assert.deepEqual(marks.get("S1")?.overwritten, []);
-});
-
-Deno.test("the place of a committed entry stays marked after it is overwritten", () => {
-  assert.deepEqual(broken(cluster([[1, 3], [1, 3], [1, 3]], true), 2).get("S1"), { doomed: [], overwritten: [2] });
-});
-
-Deno.test("a correct run has no broken promises, whatever a stale leader's log holds", () => {
-  assert.equal(broken(cluster([[1, 2, 2], [1, 2], [1, 3]], false), 1).size, 0);
 });

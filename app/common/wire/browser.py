@@ -20,6 +20,7 @@ MAX_QUESTIONS: Final = 200
 
 Request = Annotated[int, Field(ge=0, le=2**53, description=FieldValues.request())]
 BranchId = Annotated[str, Field(min_length=1, max_length=16, description="main, A, B, ...")]
+Line = Annotated[str, Field(min_length=1, max_length=2_000, description=FieldValues.directive())]
 Position = Annotated[int, Field(ge=0, description=FieldValues.position())]
 
 
@@ -34,15 +35,18 @@ class Intervene(BrowserFrame):
 
     `shown_us` is the time on the screen, if the room has merely run ahead of it. The line then applies at that time,
     and the new branch replaces the old one. A line that lets time pass stops at a violation, unless it `is_whole`.
+
+    The lines in `then` follow at the same simulated time, up to the first that lets time pass or would be refused.
     """
 
     type: Literal["intervene"]
     request: Request
-    directive: str = Field(min_length=1, max_length=2_000, description=FieldValues.directive())
+    directive: Line
     branch: BranchId
     position: Position | None = Field(description=FieldValues.live_edge())
     shown_us: int | None = Field(default=None, ge=0)
     is_whole: bool = OPTIONAL
+    then: list[Line] = OPTIONAL
 
 
 class Act(BrowserFrame):

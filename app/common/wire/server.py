@@ -221,12 +221,16 @@ class Standing(ServerFrame):
 
 
 class Accepted(ServerFrame):
-    """The reply to a successful request, with the branch and its last position afterwards."""
+    """The reply to a successful request, with the branch and its last position afterwards.
+
+    `followed` is the number of an intervention's lines in `then` that were applied too.
+    """
 
     type: Literal["accepted"] = "accepted"
     request: int
     branch: str
     position: int
+    followed: int = OPTIONAL
 
 
 class Refused(ServerFrame):

@@ -37,7 +37,8 @@ from app.common.wire.state import (
     Votes,
     WaitingReply,
 )
-from raft_core.analysis.status.model import Availability, Leadership, RunHarm, Trouble, WrongAnswer
+from raft_core.analysis.facts.actions import ActionKind
+from raft_core.analysis.status.model import Availability, Leadership, LostEntries, RunHarm, Side, Trouble, WrongAnswer
 from raft_core.event import Event as EngineEvent
 
 
@@ -51,6 +52,17 @@ class Cause(Document):
     message: MessageRef | None
     directive: str | None
     who: str | None
+
+
+class StepAction(Document):
+    """The action to which a step belongs. One with several lines began at `first`, and replaces their actions.
+
+    `sentence` has a key of the welcome frame's `sentences`.
+    """
+
+    first: int
+    kind: ActionKind
+    sentence: Said
 
 
 class Event(Document):
@@ -164,6 +176,10 @@ class StatusChange(Document):
     wrong_answers: list[WrongAnswer] = OPTIONAL
     doomed_writes: list[WrongAnswer] = OPTIONAL
     harms: list[RunHarm] = OPTIONAL
+    working: list[ServerName] = OPTIONAL
+    sides: list[Side] = OPTIONAL
+    unreached: dict[ServerName, list[ServerName]] = OPTIONAL
+    lost_entries: dict[ServerName, LostEntries] = OPTIONAL
 
 
 class Rest(Document):
@@ -197,6 +213,7 @@ class Step(Document):
     cause: Cause
     events: list[Event]
     delta: Delta
+    action: StepAction = OPTIONAL
     metrics: Reading = OPTIONAL
     sample: Sample = OPTIONAL
     committed: CommitChange = OPTIONAL

@@ -73,6 +73,7 @@ from raft_core.script.directive import Action
 from raft_core.sim.intervention import Intervention, Refusal
 from raft_core.sim.timeline import Branch
 
+MAX_GESTURE_LINES: Final = 40
 LOOK_AHEAD_US: Final = 600_000_000
 LOOK_AHEAD_STEPS: Final = 2_000
 """The limits of `next_interesting`: ten simulated minutes or this many steps."""
@@ -221,8 +222,27 @@ async def intervene(room: Room, viewer: Viewer, frame: Intervene) -> ServerFrame
             await run_directive(room, branch, action)
         finally:
             room.is_running_script = False
-        room.metrics.interventions.labels("accepted").inc()
-        return Accepted(request=frame.request, branch=branch.id, position=branch.last_position)
+        gesture = frame.then[:MAX_GESTURE_LINES] if frame.then and isinstance(action, Intervention) else []
+        followed = await _finish_gesture(room, branch, gesture)
+        room.metrics.interventions.labels("accepted").inc(1 + followed)
+        accepted = Accepted(request=frame.request, branch=branch.id, position=branch.last_position)
+        return accepted.model_copy(update={"followed": followed}) if followed else accepted
+
+
+async def _finish_gesture(room: Room, branch: Branch, lines: list[str]) -> int:
+    """Apply the interventions with which some lines begin, and count them. The caller holds the write lock.
+
+    The browser sends any other line again, and then learns what is wrong with it.
+    """
+    for count, line in enumerate(lines):
+        try:
+            action = parse_directive(line)
+        except ScriptError:
+            return count
+        if not isinstance(action, Intervention) or action.refusal(room.session.world(branch)):
+            return count
+        await run_directive(room, branch, action)
+    return len(lines)
 
 
 async def act(room: Room, viewer: Viewer, frame: Act) -> ServerFrame:

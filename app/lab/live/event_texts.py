@@ -7,28 +7,27 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from functools import cache
-from typing import Final
 
 from app.learning.explain.sentences import DETAILED, event_detail, event_text
+from raft_core.analysis.facts.action_sentences import describe_action, describe_links, describe_setting
+from raft_core.analysis.facts.actions import find_action
 from raft_core.analysis.status.model import WrongAnswer
-from raft_core.descriptions.steps import LINKS, links_sentence
 from raft_core.descriptions.table import TABLE
 from raft_core.descriptions.values import FOUND
-from raft_core.event import Event
+from raft_core.event import Event, LinkCut, LinkHealed, SettingChanged
 from raft_core.phrase import Text, value_document
 from raft_core.sim.step import Step
+from raft_core.sim.timeline import Branch, Timeline
 from raft_core.sim.world import World
 from raft_core.trace.events import step_document
 from raft_core.trace.parts import Document
-
-LINK_EVENTS: Final = frozenset(kind for kind, *_ in LINKS)
 
 
 def described_step(step: Step, world: World, wrong_answers: Sequence[WrongAnswer]) -> Document:
     """Serialize a step, with the `sentence` and `detail` of its events. `world` is the world that the step produced.
 
-    To keep frames small, a sentence leaves out the values that are fields of its event. The first event about a link
-    has one sentence for all of them.
+    To keep frames small, a sentence leaves out the values that are fields of its event. The first event that cuts or
+    heals a link has one sentence for all of them.
     """
     document = step_document(step)
     has_links = False
@@ -36,14 +35,24 @@ def described_step(step: Step, world: World, wrong_answers: Sequence[WrongAnswer
         kind = type(event)
         if kind not in TABLE:
             continue
-        if kind in LINK_EVENTS:
-            if not has_links and (links := links_sentence(step.events)):
-                described["sentence"], has_links = links.document(), True
+        if kind is LinkCut or kind is LinkHealed:
+            if not has_links:
+                described["sentence"], has_links = describe_links([step]).document(), True
+        elif isinstance(event, SettingChanged):
+            described["sentence"] = describe_setting(event).document()
         elif text := event_text(step, event):
             described["sentence"] = _sentence(text, event)
             if kind in DETAILED and (detail := event_detail(world, event, wrong_answers)):
                 described["detail"] = detail.document()
     return document
+
+
+def action_document(timeline: Timeline, branch: Branch, position: int) -> Document | None:
+    """Serialize the action that has a line at a position, as far as it has been done then."""
+    if (action := find_action(timeline, branch, position, position)) is None:
+        return None
+    says = describe_action(timeline, branch, action)
+    return {"first": action.first, "kind": action.kind, "sentence": says.document()}
 
 
 def _sentence(text: Text, event: Event) -> Document:

@@ -15,7 +15,7 @@ import orjson
 from app.lab.live.auto_pace import REST_S, REST_US, pace_after
 from app.lab.live.commits import Commits
 from app.lab.live.disks import with_disk_changes
-from app.lab.live.event_texts import described_step
+from app.lab.live.event_texts import action_document, described_step
 from app.lab.live.lamps import lamps_field
 from raft_core.analysis.status.history import StatusHistory
 from raft_core.check import Finding
@@ -216,9 +216,10 @@ class Stream:
         return bool(pending) or reached_us != self.reached_us
 
     def is_notable(self, step: Step) -> bool:
-        """Return whether a step belongs in an outline: it is interesting, or has metrics or a new status."""
+        """Return whether a step belongs in an outline: it is interesting, or has an action, metrics or a new status."""
         has_metrics = bool(self._session.readings(self.branch, step.position, step.position))
-        return step.interesting or has_metrics or self.status.changes_at(step.position) is not None
+        is_news = step.interesting or step.cause.intervention is not None or has_metrics
+        return is_news or self.status.changes_at(step.position) is not None
 
     def share(self, position: int, outline: Mapping[int, str]) -> StreamPart:
         """Return the part of the stream after a position, at which a frame ends. `outline` has its notable steps."""
@@ -324,6 +325,8 @@ class Stream:
             document = described_step(step, world, self.status.at(position).wrong_answers if status else ())
             if status:
                 document["status"] = status
+            if step.cause.intervention and (action := action_document(session.timeline, branch, position)):
+                document["action"] = action
             delta = self._writer.delta(world, found.get(position, []), verdicts.get(position))
             document["delta"] = with_disk_changes(delta, worlds[number - 1], world)
             if committed := self.commits.change(position, checks):

@@ -15,6 +15,7 @@ from app.learning.explain.sentences import cause_sentence, headline
 from app.learning.explain.why import StepAccount, account, led_by, sole_actor
 from raft_core.analysis.status.model import WrongAnswer
 from raft_core.explain import Verdict
+from raft_core.phrase import Phrase
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
 
@@ -41,7 +42,13 @@ class Reasons:
         self.withheld: list[str] = []
 
     def add(
-        self, branch: str, world: World, step: Step | None, listen: Listen, wrong_answers: Sequence[WrongAnswer] = ()
+        self,
+        branch: str,
+        world: World,
+        step: Step | None,
+        listen: Listen,
+        wrong_answers: Sequence[WrongAnswer] = (),
+        action: Phrase | None = None,
     ) -> None:
         """Add the explanation for the next position of a branch.
 
@@ -50,20 +57,20 @@ class Reasons:
         words = self._words
         self._first.setdefault(branch, world.position)
         rows = self._rows.setdefault(branch, [])
-        if step is not None and self._told >= EXPLAINED and not step.interesting:
+        if step is not None and self._told >= EXPLAINED and not (step.interesting or action):
             bare = {"headline": words(headline(step)), "text": words(cause_sentence(step)), "led": led_by(step)}
             rows.append(_encoded(bare))
             return
         self._told += 1
         decisions = listen() if step is not None else []
-        row = self._row(account(world, step, None, decisions, words, wrong_answers))
+        row = self._row(account(world, step, None, decisions, words, wrong_answers, action))
         # Usually only one server acts. Its explanation equals the step's, so it need not be computed.
         alone = sole_actor(step, decisions) if step is not None else None
         others: dict[str, Row] = {}
         for server in world.members():
             if (
                 server.id != alone
-                and (said := self._row(account(world, step, server.id, decisions, words, wrong_answers))) != row
+                and (said := self._row(account(world, step, server.id, decisions, words, wrong_answers, action))) != row
             ):
                 others[server.node.name] = said
         rows.append(_encoded({**row, "led": led_by(step) if step is not None else None, "of": others}))

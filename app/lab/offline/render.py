@@ -17,6 +17,7 @@ from app.lab.offline.reasons import Reasons
 from app.lab.offline.recording import BranchRecording, Difference, Recording
 from app.learning.lessons.document import lesson_document
 from raft_core import ENGINE_VERSION
+from raft_core.analysis.facts.action_sentences import describe_action_at
 from raft_core.analysis.reruns.run import Run
 from raft_core.analysis.why.model import Subject
 from raft_core.script import format_scenario
@@ -109,7 +110,8 @@ class _Renderer:
                     frames.append(stream.frames[-1].text)
                 if self.explains:
                     world, wrong_answers = self.session.world(branch), stream.status.latest.wrong_answers
-                    self.reasons.add(branch.id, world, step, partial(listen, step.position), wrong_answers)
+                    action = describe_action_at(timeline, branch, step.position)
+                    self.reasons.add(branch.id, world, step, partial(listen, step.position), wrong_answers, action)
                     subjects += list_subjects(step, recorded.last_position)
                 self._count()
         except ReplayError as error:

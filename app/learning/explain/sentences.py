@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from typing import Final
 
 from raft_core import event as happened
+from raft_core.analysis.facts.action_sentences import describe_line, describe_links
 from raft_core.analysis.status.model import WrongAnswer, is_reported_stale
-from raft_core.analysis.why.moments import describe_action, describe_links, describe_rule_change
 from raft_core.descriptions.steps import main_event
 from raft_core.descriptions.table import TABLE, filled, text_for
 from raft_core.descriptions.texts import Details, Events
@@ -31,7 +31,6 @@ class Steps(Texts):
     answers = Text("{source} received {sender}'s {request} and answered with {message}.")
     sent_on_request = Text("{source} received {sender}'s {request} and sent {message} to {to}.")
     after_removal = Text("The membership change request also asked for this shutdown.")
-    delivered = Text("You delivered {source}'s {message} to {target}.")
     is_stopped = Text("{server} is stopped.")
     arrived = Text("{message} from {source} arrived at {target}.")
     timer = Text("{server}'s {timer} timer expired.")
@@ -49,6 +48,13 @@ class Timers(Texts):
     transfer = Text("transfer")
 
 
+FAULTS: Final = (
+    *(happened.LinkCut, happened.LinkHealed, happened.LinkChanged, happened.SettingChanged),
+    *(happened.DiskChanged, happened.DiskWiped, happened.ServerRestarted),
+)
+"""The events about which their action says more."""
+
+
 def about(step: Step, server: ServerId | None = None) -> Event | None:
     """Return the event described by the headline of a step, or of one server's part in it.
 
@@ -62,12 +68,15 @@ def about(step: Step, server: ServerId | None = None) -> Event | None:
     return event
 
 
-def headline(step: Step, server: ServerId | None = None) -> str:
-    """Summarize a step, or one server's part in it, in one sentence."""
-    if action := describe_links(step) or describe_rule_change(step):
-        return action
+def headline(step: Step, server: ServerId | None = None, action: Phrase | None = None) -> str:
+    """Summarize a step, or one server's part in it, in one sentence. `action` is the sentence of the step's action."""
+    if step.cause.intervention and any(isinstance(each, FAULTS) for each in step.events):
+        return action or describe_line(step)
     event = about(step, server)
-    return event_sentence(step, event) if event is not None else _sending(step, server) or cause_sentence(step)
+    if isinstance(event, happened.LinkCut):
+        # An imported log can show a partition, but has no actions.
+        return describe_links([step])
+    return event_sentence(step, event) if event is not None else _sending(step, server) or cause_sentence(step, action)
 
 
 def event_text(step: Step, event: Event) -> Text | None:
@@ -158,17 +167,12 @@ def _sending(step: Step, server: ServerId | None) -> Phrase | None:
     return Steps.sent(source=source, message=kind, to=to)
 
 
-def cause_sentence(step: Step) -> str:
+def cause_sentence(step: Step, action: Phrase | None = None) -> str:
     """Describe the cause of a step in one sentence."""
     cause = step.cause
     flight = cause.flight
     if cause.kind == BY_INTERVENTION:
-        if cause.who == AFTER_REMOVAL:
-            return Steps.after_removal()
-        if flight is None or not cause.directive.startswith("deliver "):
-            return describe_action(step)
-        source, target = server_name(flight.message.source), server_name(flight.message.target)
-        return Steps.delivered(source=source, message=message_name(flight.message), target=target)
+        return Steps.after_removal() if cause.who == AFTER_REMOVAL else action or describe_line(step)
     if flight is not None:
         source, target = server_name(flight.message.source), server_name(flight.message.target)
         if any(isinstance(event, happened.MessageDropped) and event.reason == "down" for event in step.events[:1]):

@@ -15,6 +15,7 @@ from app.learning.explain.client_words import ClientWords
 from app.learning.explain.deciding import Reason, reason
 from app.learning.explain.rulebook import source_words
 from app.learning.explain.sentences import Steps, about, cause_sentence, client_note, headline
+from raft_core.analysis.facts.action_sentences import describe_action_at
 from raft_core.analysis.status.model import WrongAnswer
 from raft_core.descriptions.texts import Events
 from raft_core.descriptions.values import opening
@@ -92,7 +93,8 @@ def explain(
     world = session.timeline.world(branch, position)
     step = session.timeline.step(branch, position)
     number = _number(world, server) if server is not None else None
-    told = account(world, step, number, session.timeline.explain(branch, position), t, wrong_answers)
+    action = describe_action_at(session.timeline, branch, position)
+    told = account(world, step, number, session.timeline.explain(branch, position), t, wrong_answers, action)
     checks = check_requests(world, number) if number is not None else {}
     return Why(
         request=request,
@@ -140,6 +142,7 @@ def account(
     decisions: list[RuleVerdict],
     t: Words = ENGLISH,
     wrong_answers: Sequence[WrongAnswer] = (),
+    action: Phrase | None = None,
 ) -> StepAccount:
     """Explain the step that produced `world`, or one server's part in it, given all of the step's decisions."""
     server, t = server_name(number) if number is not None else None, ClientWords(t, world)
@@ -152,7 +155,7 @@ def account(
         return StepAccount(None, t(Steps.begins()), t(waits()))
     verdicts = _unique([verdict for verdict in decisions if server is None or verdict.server in ("", server)])
     why = reason(step, number, decisions)
-    head = t(headline(step, number))
+    head = t(headline(step, number, action))
     notes = "".join(f" {t(note)}" for event in step.events if (note := client_note(world, event, wrong_answers)))
     restarted = [world.server(event.server) for event in step.events if isinstance(event, ServerRestarted)]
     notes += "".join(f" {t(note)}" for each in restarted for note in _describe_restart(each))
@@ -160,7 +163,7 @@ def account(
     return StepAccount(
         server or (server_name(step.cause.server) if step.cause.server else None),
         head,
-        _text(step, why, head, t) + notes + _stopped_disk(world, verdicts, t),
+        _text(step, why, head, t(cause_sentence(step, action)), t) + notes + _stopped_disk(world, verdicts, t),
         source_words(why.verdict.source, t) if why is not None else None,
         [verdict_document(verdict, t) for verdict in verdicts],
     )
@@ -217,9 +220,8 @@ def _unique(verdicts: list[RuleVerdict]) -> list[RuleVerdict]:
     return list(seen.values())
 
 
-def _text(step: Step, why: Reason | None, head: str, t: Words) -> str:
+def _text(step: Step, why: Reason | None, head: str, cause: str, t: Words) -> str:
     """Describe the step's cause, unless the headline already does, and the decision that explains it."""
-    cause = t(cause_sentence(step))
     if why is None:
         if cause == head and step.cause.kind == BY_INTERVENTION and step.cause.flight is None:
             return t(Reasons.no_rule())

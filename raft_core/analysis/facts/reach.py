@@ -1,6 +1,9 @@
-"""The servers that can exchange messages, and whether they are enough under the rules of the run."""
+"""Who can form a majority: the servers that work and exchange messages, counted by the rules of the run.
 
-from collections.abc import Iterable
+The headline, the stage, the logs and the explanations all count with these functions.
+"""
+
+from collections.abc import Collection, Iterable
 from itertools import combinations
 
 from raft_core.ids import ServerId
@@ -20,6 +23,18 @@ def reach_of(world: World, server: ServerId) -> list[ServerId]:
     """Return the working servers that a server can exchange messages with, including itself."""
     is_cut = world.network.is_cut
     return [other for other in working_servers(world) if not is_cut(server, other) and not is_cut(other, server)]
+
+
+def list_sides(world: World) -> list[list[ServerId]]:
+    """Return the sides of the network, the largest first. A link that works in one direction joins two sides."""
+    left, sides, is_cut = [server.id for server in world.members()], [], world.network.is_cut
+    while left:
+        side = [left.pop(0)]
+        for one in side:
+            side += [other for other in left if not (is_cut(one, other) and is_cut(other, one))]
+            left = [other for other in left if other not in side]
+        sides.append(sorted(side))
+    return sorted(sides, key=len, reverse=True)
 
 
 def count(world: World, node: Node, supporters: Iterable[ServerId]) -> Tally:
@@ -62,9 +77,32 @@ def has_connected_majority(world: World) -> bool:
     return False
 
 
+def count_spare_voters(world: World) -> int | None:
+    """Return how many more of the leader's voters can stop before it has no majority, or None without a leader.
+
+    Grades depend on this predicate, so it keeps its released meaning: it ignores links, disks and changed rules.
+    """
+    if not (leaders := leaders_of(world)):
+        return None
+    running = {server.id for server in world.members() if server.runs}
+    groups = leaders[0].node.configuration.majorities
+    return min(len(running.intersection(voters)) - majority(len(voters)) for voters in groups)
+
+
 def most_up_to_date(servers: Iterable[Server]) -> Node:
     """Return the state of the server with the most up-to-date log (5.4.1)."""
     return max((server.node for server in servers), key=lambda node: (node.log.last_term, node.log.last_index))
+
+
+def find_informed(world: World, servers: Iterable[ServerId], removed: Collection[ServerId]) -> Node:
+    """Return the server whose configuration counts: the most up-to-date, preferring members that are up."""
+
+    def rank(server: Server) -> tuple[int, ...]:
+        node, voters = server.node, server.node.configuration.voters
+        is_member = bool(voters) and node.id not in removed
+        return is_member, server.up, node.log.last_term, node.log.last_index, node.id in voters
+
+    return max(map(world.server, servers), key=rank).node
 
 
 def leaders_of(world: World) -> list[Server]:

@@ -5,14 +5,16 @@ from copy import copy
 from dataclasses import replace
 from typing import TYPE_CHECKING, Final
 
+from raft_core.analysis.facts.actions import list_actions
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.reruns.run import Run
 from raft_core.analysis.reruns.work import Work
+from raft_core.analysis.status.requests import Fate, judge_request
 from raft_core.event import ClientCompleted, ClientInvoked
 from raft_core.machine import Command
 from raft_core.role import NEVER
 from raft_core.sim.client import Operation
-from raft_core.sim.intervention import Intervention, Isolate, Partition, Refusal, SetSetting
+from raft_core.sim.intervention import Intervention, Refusal, SetSetting
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import MAX_SETTLE_STEPS, Recorded
 
@@ -46,9 +48,12 @@ class OtherRun:
     @classmethod
     def without(cls, original: Run, *actions: int) -> "Work[OtherRun]":
         """Prepare the run without the actions at some positions. Raises ValueError if one of them has none."""
-        records = original.session.timeline.recorded(original.branch)
-        places = map([record.position for record in records].index, actions)
-        omitted = {each.position: each for place in places for each in list_gesture(records[: place + 1])}
+        timeline = original.session.timeline
+        records = timeline.recorded(original.branch)
+        found = {each.position: action for action in list_actions(timeline, original.branch) for each in action.records}
+        if not found.keys() >= set(actions):
+            raise ValueError(f"one of the positions {actions} has no action")
+        omitted = {each.position: each for position in actions for each in found[position].records}
         position = min(omitted) - 1
         yield from original.session.prepare_fork(original.branch, position)
         later = [each for each in records if each.position > position and each.position not in omitted]
@@ -110,6 +115,10 @@ class OtherRun:
     def find_request(self, command: Command | None) -> Operation | None:
         """Return what has become of one of the original's requests, or None if it was not sent."""
         return self._requests.get((command.client_id, self.match(command).serial_number)) if command else None
+
+    def judge(self, request: Operation) -> Fate:
+        """Return what has become of one of this run's requests."""
+        return judge_request(self.run.status, self.run.checks, request, self.run.branch.last_position)
 
     def list_requests(self) -> list[Operation]:
         """Return this run's requests, from those that were recent at its fork on."""
@@ -205,16 +214,3 @@ def _without_variants(record: Recorded, only: tuple[str, ...]) -> Recorded | Non
         if only or key != "variant"
     )
     return replace(record, intervention=SetSetting(pairs)) if pairs else None
-
-
-def list_gesture(records: list[Recorded]) -> list[Recorded]:
-    """Return the last record, after the earlier ones of the same drag of several servers."""
-    gesture = records[-1:]
-    for record in reversed(records[:-1]):
-        first = gesture[0]
-        is_adjacent = (record.position, record.time_us) == (first.position - 1, first.time_us)
-        is_drag = isinstance(first.intervention, Partition) and isinstance(record.intervention, (Isolate, Partition))
-        if not (is_adjacent and is_drag):
-            break
-        gesture.insert(0, record)
-    return gesture

@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 from typing import Final
 
+from raft_core.analysis.facts.losses import LossJudge, find_losses, list_acknowledged_writes
 from raft_core.analysis.stalls.chances import find_chance
 from raft_core.analysis.stalls.texts import Cures
 from raft_core.check import Checks
-from raft_core.check.history import PENDING, Call
-from raft_core.machine import Command
+from raft_core.check.history import Call
 from raft_core.node import Node
 from raft_core.phrase import Phrase, listed
 from raft_core.sim.world import World
@@ -15,23 +15,15 @@ from raft_core.sim.world import World
 MAX_NAMED_WRITES: Final = 3
 
 
-def find_lost_writes(world: World, checks: Checks) -> list[Call]:
-    """Return the confirmed writes at whose index a server has applied something else."""
-    nodes = [server.node for server in world.members()]
-    return [
-        write
-        for write in _confirmed_writes(checks)
-        if any(write.index <= min(node.last_applied, node.log.last_index) and _lacks(node, write) for node in nodes)
-    ]
-
-
 def describe_harm(world: World, before: Checks, after: Checks, leader: Node) -> Phrase | None:
     """Warn of the writes that a trial's last leader lacks, or else of a property that the trial broke.
 
     `world` and `before` are the state and the checkers from which the trial began.
     """
-    missing = [write for write in _confirmed_writes(before) if _lacks(leader, write)]
-    already = set(find_lost_writes(world, before)) if missing else ()
+    judge = LossJudge(world, is_broken=False)
+    written = (each for each in list_acknowledged_writes(before) if each.index)
+    missing = [write for write in written if not judge.has(leader, write.command, write.index)]
+    already = find_losses(world, before) if missing else ()
     if lost := [write for write in missing if write not in already]:
         return _describe_loss(lost)
     new = (finding for finding in after.findings[len(before.findings) :] if finding.property != "liveness")
@@ -54,16 +46,3 @@ def describe_risk(world: World, checks: Checks) -> Phrase | None:
 def _describe_loss(writes: Sequence[Call]) -> Phrase:
     latest = listed([write.command.words for write in writes[-MAX_NAMED_WRITES:]])
     return (Cures.loses_many if len(writes) > MAX_NAMED_WRITES else Cures.loses)(count=len(writes), writes=latest)
-
-
-def _confirmed_writes(checks: Checks) -> list[Call]:
-    return [call for call in checks.history if call.completed != PENDING and call.command.op != "get"]
-
-
-def _lacks(node: Node, write: Call) -> bool:
-    if write.index <= node.log.base_index:
-        return False
-    stored, confirmed = node.log.entry(write.index).data if write.index <= node.log.last_index else None, write.command
-    if not isinstance(stored, Command):
-        return True
-    return (stored.client_id, stored.serial_number) != (confirmed.client_id, confirmed.serial_number)

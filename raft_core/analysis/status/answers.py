@@ -86,7 +86,7 @@ class KeyHistories:
     ) -> tuple[list[WrongAnswer], list[WrongAnswer]]:
         """Return the recent writes that are wrong now, and the doomed ones. `before` has the previous wrong answers."""
         recent = self._list_recent()
-        judge = WriteJudge(world, checks, findings, [each for each in recent if each.is_stale], unknown_logs)
+        judge = WriteJudge(world, checks, findings, unknown_logs)
         known = {(each.client, each.serial): each for each in before}
         verdicts = [(each, judge.judge(each, known.get(_name(each)))) for each in recent if each.command.op != "get"]
         doomed = (judge.find_doom(write) for write, verdict in verdicts if verdict is None)

@@ -5,7 +5,7 @@
 
 from collections.abc import Iterable
 
-from raft_core.analysis.facts.reach import count, leaders_of, working_servers
+from raft_core.analysis.facts.reach import count, find_informed, leaders_of, working_servers
 from raft_core.analysis.stalls.chances import list_voters
 from raft_core.analysis.status.connections import Connectivity
 from raft_core.analysis.status.model import Availability, Leadership, Obstacle, Verdict, names_of
@@ -47,7 +47,7 @@ class AvailabilityJudge:
     def judge(self) -> Availability:
         """Return the verdict, which is "unknown" unless it is certain."""
         world = self._world
-        informed = self._leaders[0] if self._leaders else self._most_up_to_date(self._nodes)
+        informed = self._leaders[0] if self._leaders else find_informed(world, self._nodes, self._removed)
         able = [leader for leader in self._leaders if self._has_quorum(leader) and not _hands_over(leader)]
         # A changed rule can stop a cluster, or let it commit, in ways that its state does not show.
         if world.external is not None or world.settings.variant:
@@ -74,16 +74,6 @@ class AvailabilityJudge:
     def _has_quorum(self, node: Node) -> bool:
         reach = self._links.reach(node.id)
         return node.id in reach and count(self._world, node, reach).is_reached
-
-    def _most_up_to_date(self, servers: Iterable[ServerId]) -> Node:
-        """Return the server with the most up-to-date log (5.4.1), preferring members that are up."""
-
-        def rank(node: Node) -> tuple[int, ...]:
-            is_member = bool(node.configuration.voters) and node.id not in self._removed
-            is_up, stays = self._world.server(node.id).up, node.id in node.configuration.voters
-            return is_member, is_up, node.log.last_term, node.log.last_index, stays
-
-        return max([self._nodes[server] for server in servers], key=rank)
 
     def _find_rivals(self, leader: Node) -> list[ServerId]:
         """Return the servers that could depose a leader."""
@@ -141,7 +131,7 @@ class AvailabilityJudge:
         for first in links.running:
             group = links.component(first)
             if first == group[0] and all(links.reach(server) == group for server in group) and links.is_timely(first):
-                best = self._most_up_to_date(group)
+                best = find_informed(self._world, group, self._removed)
                 if best.id in best.configuration.voters and self._has_quorum(best):
                     return best
         return None

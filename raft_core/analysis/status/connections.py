@@ -1,7 +1,8 @@
 """The servers that hear each other, and whether they do so in time. Only a fault or a repair changes this."""
 
 from raft_core.analysis.facts.durations import timing_of
-from raft_core.analysis.facts.reach import reach_of
+from raft_core.analysis.facts.reach import list_sides, reach_of, working_servers
+from raft_core.analysis.status.model import names_of
 from raft_core.ids import ServerId
 from raft_core.sim.world import World
 
@@ -13,6 +14,8 @@ class Connectivity:
         self._world = world
         self.network = world.network
         self.running = [server.id for server in world.members() if server.runs]
+        self.working = names_of(working_servers(world))
+        self.sides = list_sides(world) if world.network.has_cuts else []
         self._reaches: dict[ServerId, list[ServerId]] = {}
         self._components: dict[ServerId, list[ServerId]] = {}
         self._timely: dict[ServerId, bool] = {}

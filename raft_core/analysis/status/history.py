@@ -13,8 +13,10 @@ from raft_core.analysis.facts.removal import removed_servers
 from raft_core.analysis.status.answers import KeyHistories
 from raft_core.analysis.status.availability import AvailabilityJudge, find_late_senders, judge_leadership
 from raft_core.analysis.status.connections import Connectivity
+from raft_core.analysis.status.entries import judge_entries
 from raft_core.analysis.status.harms import list_harms
 from raft_core.analysis.status.model import Status, WrongAnswer, names_of
+from raft_core.analysis.status.sides import judge_sides, list_unreached
 from raft_core.analysis.status.trouble import ATTEMPTS, Attempts, find_unaware
 from raft_core.check import Checks, Finding
 from raft_core.ids import ServerId, server_number
@@ -57,6 +59,8 @@ class StatusHistory:
         self._shown_findings = shown_findings
         self._answers = KeyHistories(checks.committed_machine.values.copy())
         self._attempts = Attempts()
+        # The world after the last step that changed a log.
+        self._previous = start
         self._connections = Connectivity(start)
         self._triggers: frozenset[type] = RELEVANT
         self._depends_on_messages = True
@@ -72,7 +76,7 @@ class StatusHistory:
         twin._answers = self._answers.fork(world)
         twin._attempts = self._attempts.fork(world.position)
         twin._connections = Connectivity(world)
-        twin._depends_on_messages = True
+        twin._depends_on_messages, twin._previous = True, world
         twin.latest = self.at(world.position)
         twin._positions = self._positions[: bisect_right(self._positions, world.position)]
         twin._statuses = {position: self._statuses[position] for position in twin._positions}
@@ -124,6 +128,7 @@ class StatusHistory:
             self._answers.add(world, checks.committed_log, is_linearizable=not (checks.findings or is_imported))
         status = self._judge_cluster(world, checks) if self._note_change(world, step, kinds) else self.latest
         status = self._add_harms(status, world, checks, unknown_logs, kinds)
+        self._previous = world
         if status is not self.latest and status != self.latest:
             self.latest = self._statuses[step.position] = status
             self._positions.append(step.position)
@@ -151,7 +156,10 @@ class StatusHistory:
             if availability.verdict != "stuck" and world.external is None:
                 trouble = find_unaware(world, removed, availability) if removed else None
                 trouble = trouble or self._attempts.find_trouble(world, checks)
-        status = Status(availability, leaders, names_of(removed), trouble, [])
+        links, has_cuts = self._connections, world.network.has_cuts
+        sides = judge_sides(world, links, removed) if has_cuts else []
+        unreached = list_unreached(world, links, removed) if has_cuts else {}
+        status = Status(availability, leaders, names_of(removed), trouble, [], [], [], links.working, sides, unreached)
         self._choose_triggers(world, status)
         return status
 
@@ -189,4 +197,5 @@ class StatusHistory:
         if not (wrong or findings or before.harms):
             return status
         harms = list_harms(world, before, [*wrong, *doomed], findings)
-        return replace(status, wrong_answers=wrong, doomed_writes=doomed, harms=harms)
+        lost = judge_entries(self._previous, world, checks, before.lost_entries) if harms and is_checked else {}
+        return replace(status, wrong_answers=wrong, doomed_writes=doomed, harms=harms, lost_entries=lost)

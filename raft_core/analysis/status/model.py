@@ -43,6 +43,39 @@ class Leadership:
 
 
 @dataclass(slots=True, frozen=True)
+class SideCount:
+    """The number of a side's working servers among one set of voters."""
+
+    present: int
+    voters: int
+
+
+@dataclass(slots=True, frozen=True)
+class Side:
+    """A side of a partition, with a count for each set of voters: the old and the new during joint consensus.
+
+    Under a changed rule, a side can have "enough" without a majority, or "not_enough" with one. The `verdict` is None
+    if one count would mislead. While the servers disagree about the membership, `informed` says whose voters count.
+    """
+
+    servers: list[str]
+    verdict: Literal["majority", "enough", "not_enough", "minority"] | None
+    counts: list[SideCount] = field(default_factory=list)
+    informed: str = ""
+
+
+@dataclass(slots=True, frozen=True)
+class LostEntries:
+    """The committed entries of one log that go missing, each as the first and the last index of a range.
+
+    The latest leader lacks the `doomed` ones, and will replace them. The `overwritten` ones have been removed.
+    """
+
+    doomed: list[tuple[int, int]]
+    overwritten: list[tuple[int, int]]
+
+
+@dataclass(slots=True, frozen=True)
 class Trouble:
     """The cause of elections or refusals that repeat, with the `servers` that it concerns.
 
@@ -122,6 +155,9 @@ class Status:
     `doomed_writes` were confirmed, and are missing on the latest leader, which has not yet replaced them. `harms` has
     all that has gone wrong so far, the most important first.
 
+    `working` are the servers that run and can store entries. `sides` is empty without a partition. `unreached` has the
+    voters to which a leader or candidate without a quorum has no link in both directions.
+
     An imported log has no `availability` or `trouble`, because it does not show which servers are down or cut off.
     """
 
@@ -132,6 +168,10 @@ class Status:
     wrong_answers: list[WrongAnswer]
     doomed_writes: list[WrongAnswer] = field(default_factory=list)
     harms: list[RunHarm] = field(default_factory=list)
+    working: list[str] = field(default_factory=list)
+    sides: list[Side] = field(default_factory=list)
+    unreached: dict[str, list[str]] = field(default_factory=dict)
+    lost_entries: dict[str, LostEntries] = field(default_factory=dict)
 
 
 def names_of(servers: Iterable[ServerId]) -> list[str]:

@@ -7,8 +7,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Final
 
+from raft_core.analysis.facts.losses import find_effect
 from raft_core.analysis.status.model import MissedWrite, WrongAnswer
-from raft_core.analysis.status.writes import find_effect
 from raft_core.check.history import PENDING, Call
 from raft_core.check.linearizability import linearizable
 from raft_core.log import Log

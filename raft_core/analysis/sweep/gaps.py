@@ -3,14 +3,15 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
+from raft_core.analysis.facts.action_sentences import describe_line
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.reruns.moved_run import MovedRun
 from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.sweep.texts import Sweeps
 from raft_core.analysis.why.entries import command_at
-from raft_core.descriptions.steps import links_sentence, main_event
+from raft_core.descriptions.steps import main_event
 from raft_core.descriptions.table import tell
-from raft_core.event import ClientInvoked, EntriesAppended
+from raft_core.event import ClientInvoked, EntriesAppended, LinkChanged, LinkCut, LinkHealed
 from raft_core.ids import server_name
 from raft_core.machine import in_short
 from raft_core.phrase import Phrase
@@ -43,7 +44,8 @@ class Gap:
             return Sweeps.sent_heartbeats(server_name(self.steps[0].cause.server))
         events = [event for step in self.steps for event in step.events]
         if event := main_event(events):
-            return links_sentence(events) or tell(event)
+            step = next(each for each in self.steps if event in each.events)
+            return describe_line(step) if isinstance(event, (LinkCut, LinkHealed, LinkChanged)) else tell(event)
         if flight := next((step.cause.flight for step in self.steps if step.cause.flight), None):
             message = flight.message
             return Sweeps.got_message(source=server_name(message.source), server=server_name(message.target))

@@ -8,12 +8,10 @@ from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.facts.reach import leaders_of, reach_of, reaches_quorum
 from raft_core.analysis.reruns.moved_run import MovedRun
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.status.harms import KINDS
 from raft_core.analysis.status.model import HarmKind
-from raft_core.analysis.status.writes import find_effect
+from raft_core.analysis.status.requests import Fate
 from raft_core.analysis.sweep.subjects import SweepSubject
 from raft_core.analysis.sweep.texts import Bands, HarmBands, OtherHarms
-from raft_core.analysis.why.entries import find_entry
 from raft_core.configuration import Configuration
 from raft_core.event import ConfigurationAppended
 from raft_core.ids import server_name
@@ -51,11 +49,11 @@ def judge_outcome(moved: MovedRun, subject: SweepSubject, since_us: int) -> Swee
     """Return a subject's outcome. A harm to something else is added if it happened at or after `since_us`."""
     if subject.command is None:
         says = _describe_election(moved.run, subject.term) if subject.term else _describe_change(moved, subject)
-    elif kind := _find_harm(moved.run, moved.match(subject.command)):
-        text: Text = getattr(HarmBands, kind)
-        return SweepOutcome(text(**dict.fromkeys(text.fields, in_short(subject.command))), kind)
     elif request := moved.find_request(subject.command):
-        says = _describe_request(moved.run, request)
+        if (fate := moved.judge(request)).harm:
+            text: Text = getattr(HarmBands, fate.harm)
+            return SweepOutcome(text(**dict.fromkeys(text.fields, in_short(subject.command))), fate.harm)
+        says = _describe_fate(moved.run, request, fate)
     else:
         is_busy = any(each.rule == "operation_pending" for each in moved.refusals)
         says = Bands.client_busy() if is_busy else Bands.not_sent()
@@ -98,37 +96,22 @@ def _has_caught_up(node: Node, leader: Node) -> bool:
     return is_in_term and all(isinstance(each, Command) and each.client_id in LOAD_CLIENTS for each in rest)
 
 
-def _find_harm(run: Run, command: Command) -> HarmKind | None:
-    request, status, last = (command.client_id, command.serial_number), run.status, run.branch.last_position
-    if found := status.find_wrong_answer(*request, last) or status.find_wrong_answer(*request, last, is_doomed=True):
-        position, first = found
-        # Of two acknowledged writes at one index, only one is lost. The harms say which.
-        harms = (*status.at(position).harms, *status.latest.harms)
-        is_gone = any(
-            (each.client, each.serial, each.kind) == (*request, "gone") for each in status.latest.wrong_answers
-        )
-        if first.kind != "disputed" or is_gone or any((each.client, each.serial) == request for each in harms):
-            return KINDS[first.kind]
-    return None
-
-
-def _describe_request(run: Run, request: Operation) -> Phrase:
-    command, committed = request.command, run.checks.committed_log
-    if request.outcome == "refused":
-        return Bands.refused()
-    if request.outcome != "ok":
-        index = 0 if command.op == "get" else find_entry(committed, lambda each: each == command, limit=None)
-        is_waiting = request.outcome == "pending"
-        if index and index not in run.checks.failed_compares:
-            return (Bands.survives_waiting if is_waiting else Bands.survives_unanswered)(in_short(command))
-        return Bands.waiting() if is_waiting else Bands.unanswered()
-    if command.op == "get":
-        return Bands.finds_nothing() if request.result is None else Bands.returns(str(request.result))
-    if request.result is False:
-        return Bands.condition_fails()
-    if find_effect(committed, request) != request.index:
-        return Bands.survives_before_retry(in_short(command))
-    return (Bands.retried if _is_appended_by_retry(run, request) else Bands.acknowledged)(in_short(command))
+def _describe_fate(run: Run, request: Operation, fate: Fate) -> Phrase:
+    write = in_short(request.command)
+    match fate.answer:
+        case "refused":
+            return Bands.refused()
+        case "waiting":
+            return Bands.survives_waiting(write) if fate.index else Bands.waiting()
+        case "unanswered":
+            return Bands.survives_unanswered(write) if fate.index else Bands.unanswered()
+        case "returned":
+            return Bands.finds_nothing() if request.result is None else Bands.returns(str(request.result))
+        case "condition_failed":
+            return Bands.condition_fails()
+    if fate.index != request.index:
+        return Bands.survives_before_retry(write)
+    return (Bands.retried if _is_appended_by_retry(run, request) else Bands.acknowledged)(write)
 
 
 def _is_appended_by_retry(run: Run, write: Operation) -> bool:

@@ -1,13 +1,14 @@
 """The sweep, which moves one action through the moments near it and collects the outcomes of one subject."""
 
 from bisect import bisect_left
+from collections.abc import Iterator
 from itertools import chain, islice, zip_longest
 from typing import Final
 
+from raft_core.analysis.facts.actions import list_actions
 from raft_core.analysis.facts.durations import timing_of
 from raft_core.analysis.facts.reach import leaders_of
 from raft_core.analysis.reruns.moved_run import MovedRun
-from raft_core.analysis.reruns.other_run import list_gesture
 from raft_core.analysis.reruns.run import Run
 from raft_core.analysis.reruns.work import Work, run_through
 from raft_core.analysis.sweep.gaps import find_range, list_gaps
@@ -46,19 +47,12 @@ STEPS_BETWEEN_FORKS: Final = 8
 
 
 def list_gestures(run: Run) -> list[list[Recorded]]:
-    """Return the records of each action that can be moved. A student's program has none, since it can't be forked."""
-    records, gestures = run.session.timeline.recorded(run.branch), []
-    while records and run.world().external is None:
-        gesture = list_gesture(records)
-        del records[-len(gesture) :]
-        if _is_movable(gesture[-1].intervention):
-            gestures.append(gesture)
-    return gestures[::-1]
+    """Return the records of each action that can be moved.
 
-
-def _is_movable(action: actions.Intervention | None) -> bool:
-    """Return whether an action can be moved. A change of rules can't, because each row has its own rules."""
-    return action is not None and not (isinstance(action, actions.SetSetting) and "variant" in dict(action.pairs))
+    A change of rules can't, because each row has its own rules. A student's program can't be forked.
+    """
+    found = list_actions(run.session.timeline, run.branch) if run.world().external is None else []
+    return [each.records for each in found if each.kind != "rule"]
 
 
 def find_gesture(run: Run, position: int) -> list[Recorded]:

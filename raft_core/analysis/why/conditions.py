@@ -5,8 +5,9 @@ from dataclasses import replace
 from itertools import chain
 from typing import Final
 
+from raft_core.analysis.facts.actions import list_actions
 from raft_core.analysis.facts.events import find_event
-from raft_core.analysis.reruns.other_run import OtherRun, list_gesture
+from raft_core.analysis.reruns.other_run import OtherRun
 from raft_core.analysis.reruns.run import Run
 from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.why.harms import has_recurred, remains
@@ -25,6 +26,7 @@ class Reruns:
         # The copy keeps the checkpoints that the forks need.
         self.run = replace(run, session=run.session.copy())
         self.records = [each for each in run.session.timeline.recorded(run.branch) if each.position <= position]
+        self._position = position
         self._steps_left = MIN_STEPS + MAX_RUN_LENGTHS * position
 
     def has_steps(self) -> bool:
@@ -46,18 +48,14 @@ class Reruns:
     def judge_actions(self, harm: Harm) -> Work[dict[int, bool]]:
         """Return whether a harm needs the action at each position, as far as the limit allows.
 
-        The latest actions are tried first, because they cost least. A gesture counts as its last action.
+        The latest actions are tried first, because they cost least. An action is found at its last position.
         """
-        needed, spare, records = dict[int, bool](), list[int](), self.records[:]
-        while records and self.has_steps():
-            gesture = list_gesture(records)
-            del records[-len(gesture) :]
-            if gesture[-1].intervention is not None:
-                needed |= {each.position: False for each in gesture}
-                if (yield from self._is_needed(harm, position := gesture[-1].position)):
-                    needed[position] = True
-                else:
-                    spare.append(position)
+        needed, spare = dict[int, bool](), list[int]()
+        actions = list_actions(self.run.session.timeline, self.run.branch, self._position)
+        while actions and self.has_steps():
+            action = actions.pop()
+            needed[action.last] = yield from self._is_needed(harm, action.last)
+            spare += [] if needed[action.last] else [action.last]
         # Some actions can replace each other, such as three writes of which any two make a log long enough.
         if len(spare) > 1 and self.has_steps() and (yield from self._is_needed(harm, *spare)):
             omitted = spare[:1]

@@ -9,7 +9,7 @@ from raft_core.ids import server_name
 from raft_core.machine import name_request
 from raft_core.messages import Message
 from raft_core.node import Node
-from raft_core.phrase import Phrase, Text, Texts, Value
+from raft_core.phrase import Phrase, Text, Texts, Value, translatable
 from raft_core.role import Leader
 from raft_core.rules.pre_vote import Approach
 from raft_core.rules.reads import Acknowledgement
@@ -365,11 +365,6 @@ def describe_raft(changed: Rule, raft: Rule, node: Node, subject: object) -> Phr
         if objection := reason() if reason else raft.objection(node, subject):
             return Instead.because(did=did, section=_cite(clause.citation), reason=objection)
     return text(did=did, section=_cite(clause.citation), question=translatable(clause.question), reason=clause.says)
-
-
-def translatable(text: str) -> Phrase:
-    """Return a text without a key, such as a variant's title, as a phrase that is translated by its English."""
-    return text if isinstance(text, Phrase) else Phrase(text, english=text)
 
 
 def _find_section(rule: Choice[Node, Any, Any], node: Node, did: Phrase) -> str:

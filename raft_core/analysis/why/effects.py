@@ -25,19 +25,15 @@ from raft_core.ids import server_name, server_names
 from raft_core.machine import Command, name_request
 from raft_core.phrase import Phrase
 from raft_core.role import FOLLOWER
-from raft_core.sim.intervention import CutLink, HealLink
 from raft_core.sim.load import LOAD_CLIENTS
 from raft_core.sim.server import Server
 from raft_core.sim.step import Step
-from raft_core.sim.timeline import Recorded
 
 MAX_STEPS: Final = 4_000
 """The number of steps that the two runs may take together."""
 MIN_TIMEOUTS: Final = 3
 """A look ahead ends this many election timeouts after the action, which leaves time for a split vote."""
 MAX_FACTS: Final = 2
-DRAG_US: Final = 500_000
-"""The time within which the lines of one drag arrive. static/js/raft/link_sentences.js has the same."""
 NOTABLE: Final = (happened.BecameLeader, happened.SteppedDown, happened.ElectionStarted, happened.EntriesTruncated)
 
 
@@ -59,7 +55,7 @@ def explain_effects(run: Run, action: int, last: int, *, looks_ahead: bool) -> W
     records = [each for each in run.session.timeline.recorded(run.branch) if each.position <= last]
     yield from run.session.prepare_fork(run.branch, action)
     same = OtherRun(run, action, [each for each in records if each.position > action])
-    other = yield from OtherRun.without(run, *_list_drag([each for each in records if each.position <= action]))
+    other = yield from OtherRun.without(run, action)
     world, reached_us = run.world(action), run.world(last).time_us
     end_us = max(reached_us, world.time_us + MIN_TIMEOUTS * world.settings.election_timeout[1] * looks_ahead)
     # The runs take turns, so that they have reached the same time if the limit ends them.
@@ -74,20 +70,6 @@ def explain_effects(run: Run, action: int, last: int, *, looks_ahead: bool) -> W
     events = _list_new_events([each for each in steps[same] if each.position <= last], steps[other])
     moments = [action_at(History(run, action), action), *islice(events, MAX_MOMENTS - 1)]
     return WhyAnswer(Effects.question(), says, moments)
-
-
-def _list_drag(records: list[Recorded]) -> list[int]:
-    """Return the position of the last record, and those of the earlier links that the same drag of a server changed."""
-    drag, links = list[Recorded](), list[set[int]]()
-    for record in reversed(records):
-        link = record.intervention
-        if not isinstance(link, (CutLink, HealLink)) or link.one_way or {link.source, link.target} in links:
-            break
-        links.append({link.source, link.target})
-        if drag and (drag[-1].time_us - record.time_us >= DRAG_US or not set.intersection(*links)):
-            break
-        drag.append(record)
-    return [each.position for each in drag or records[-1:]]
 
 
 def _describe_differences(same: OtherRun, other: OtherRun, action: int) -> Phrase:
@@ -127,8 +109,8 @@ def _list_facts(other: OtherRun, requests: list[Command]) -> Iterator[tuple[Hash
     yield "progress", _Fact(is_stuck, Effects.stuck() if is_stuck else Effects.can_commit())
     for command in requests:
         if operation := other.find_request(command):
-            result = operation.result if command.op == "get" else None
-            yield command, _Fact((operation.outcome, result), describe_request(other, command))
+            fate, says = other.judge(operation), describe_request(other, command)
+            yield command, _Fact((fate.answer, fate.harm == "lost_write", operation.result), says)
             if operation.outcome == "ok" and (took_us := operation.completed_at_us - operation.invoked_at_us):
                 says = Effects.took(request=name_request(command), seconds=format_seconds(took_us))
                 yield (command, "took"), _Fact(None, says, took_us)

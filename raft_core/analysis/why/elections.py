@@ -3,6 +3,7 @@
 from dataclasses import replace
 from typing import Final
 
+from raft_core.analysis.facts.action_sentences import name_variants
 from raft_core.analysis.facts.durations import format_time
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.why.faults import (
@@ -14,7 +15,7 @@ from raft_core.analysis.why.faults import (
 )
 from raft_core.analysis.why.history import History, LeaderPeriod, is_leader
 from raft_core.analysis.why.model import CausalMoment
-from raft_core.analysis.why.moments import action_at, evidence_ends, moment_at, name_variants, victory_of
+from raft_core.analysis.why.moments import action_at, evidence_ends, moment_at, victory_of
 from raft_core.analysis.why.texts import Answers, Moments
 from raft_core.descriptions.table import tell
 from raft_core.descriptions.texts import Events

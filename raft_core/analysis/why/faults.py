@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from dataclasses import replace
 
+from raft_core.analysis.facts.action_sentences import Links
 from raft_core.analysis.facts.durations import format_time, timing_of
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.facts.reach import count, reach_of, reaches_quorum
@@ -11,7 +12,6 @@ from raft_core.analysis.why.history import History, Kinds
 from raft_core.analysis.why.model import CausalMoment
 from raft_core.analysis.why.moments import action_at, evidence_ends, moment_at
 from raft_core.analysis.why.texts import Answers, Moments
-from raft_core.descriptions.texts import Links
 from raft_core.event import ConfigurationAppended, MessageDelayed, MessageDropped, MessageWaiting
 from raft_core.ids import ServerId, server_name
 from raft_core.phrase import Phrase

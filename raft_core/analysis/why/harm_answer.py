@@ -5,6 +5,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Final
 
+from raft_core.analysis.facts.action_sentences import name_variants
 from raft_core.analysis.facts.reach import count
 from raft_core.analysis.reruns.run import Run
 from raft_core.analysis.reruns.work import SharedWork, Work
@@ -13,7 +14,6 @@ from raft_core.analysis.status.severity import is_unsafe
 from raft_core.analysis.why.commits import find_commit
 from raft_core.analysis.why.conditions import Reruns
 from raft_core.analysis.why.decision import DecisionSearch
-from raft_core.analysis.why.decision_texts import translatable
 from raft_core.analysis.why.elections import find_transfer, trace_term, trace_variant
 from raft_core.analysis.why.entries import list_holders, name_entry, trace_append, trace_lack
 from raft_core.analysis.why.faults import find_cut, find_stop, find_stopped_disk
@@ -26,7 +26,6 @@ from raft_core.analysis.why.moments import (
     evidence_ends,
     explain_departure,
     moment_at,
-    name_variants,
     victory_of,
 )
 from raft_core.analysis.why.texts import Moments, Questions
@@ -36,7 +35,7 @@ from raft_core.check.texts import Found
 from raft_core.ids import ServerId, server_name, server_names, server_number
 from raft_core.machine import in_short, name_request
 from raft_core.node import Node
-from raft_core.phrase import Phrase, Phrases
+from raft_core.phrase import Phrase, Phrases, translatable
 from raft_core.role import Leader
 from raft_core.sim.intervention import ChangeClock, ChangeDisk, DelayMessage, DuplicateMessage, ForceNewCluster, Wipe
 from raft_core.sim.world import World

@@ -40,7 +40,6 @@ class Causes(Texts):
     changed_rule = Text("{server} {did}, under the changed rule {rules}.")
     also = Text("{first} Another change was needed too: {second}")
     rule_needed = Text("the rule {rules}.")
-    title = Text("“{title}”")
     decided = Text("{server} {did}.")
     local_read = Text(
         "The client asked for a local read, so {server} answered from its own state. "
@@ -98,6 +97,8 @@ class Outcomes(Texts):
     not_sent = Text("{request} is never sent")
     waits = Text("{request} is still waiting for an answer")
     confirmed = Text("{server} says OK to {request}")
+    acknowledged_and_lost = Text("{request} is acknowledged and then lost")
+    condition_fails = Text("the condition of {request} is false")
     refused = Text("{request} is refused")
     unanswered = Text("{client} gets no answer to {request}")
     returns = Text("the read returns {value}")

@@ -3,7 +3,8 @@
 from typing import Final
 
 from raft_core.analysis.facts.events import find_event
-from raft_core.analysis.facts.reach import has_connected_majority, leaders_of
+from raft_core.analysis.facts.losses import is_doomed
+from raft_core.analysis.facts.reach import has_connected_majority
 from raft_core.analysis.reruns.other_run import OtherRun
 from raft_core.analysis.reruns.run import Run
 from raft_core.analysis.status.model import WrongAnswer
@@ -21,7 +22,6 @@ from raft_core.sim.world import World
 from raft_core.variant import find
 
 LOST: Final = ("gone", "disputed")
-ABOUT_LEADERS: Final = ("election_safety", "leader_completeness")
 LONG_WAIT_TIMEOUTS: Final = 3
 ABOUT_COMMITS: Final = frozenset(
     {"leader_completeness", "state_machine_safety", "commit_backing", "own_term_commit", "monotonic_commit"}
@@ -116,7 +116,7 @@ def remains(harm: Harm, other: OtherRun) -> bool:
     """Return whether another run ends in the same stall, or with a leader that will lose the same entry."""
     run, original = other.run, other.original
     if not harm.is_stall:
-        return bool(harm.index) and is_doomed(run, harm.index)
+        return bool(harm.index) and is_doomed(run.world(), run.checks, harm.index)
     if harm.command is not None:
         operation = other.find_request(harm.command)
         return operation is None or operation.outcome != "ok"
@@ -128,17 +128,6 @@ def remains(harm: Harm, other: OtherRun) -> bool:
 def list_unsafe(run: Run) -> list[Finding]:
     """Return a run's violations of safety."""
     return [each for each in run.checks.findings if is_unsafe(each)]
-
-
-def is_doomed(run: Run, index: int) -> bool:
-    """Return whether a leader that should never have been elected lacks a committed entry."""
-    history, leaders = History(run, run.branch.last_position), [each.node for each in leaders_of(run.world())]
-    wrong = {server for each in run.checks.findings if each.property in ABOUT_LEADERS for server in each.servers}
-    return any(
-        node.log.base_index < index <= run.checks.committed_index and not history.is_committed(node.log, index)
-        for node in leaders
-        if node.id in wrong and node.current_term == leaders[0].current_term
-    )
 
 
 def _count_progress(world: World) -> int:

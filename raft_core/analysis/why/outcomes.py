@@ -3,13 +3,14 @@
 from collections.abc import Iterator
 from typing import Final
 
+from raft_core.analysis.facts.losses import is_doomed
 from raft_core.analysis.facts.reach import leaders_of
 from raft_core.analysis.reruns.other_run import OtherRun
 from raft_core.analysis.reruns.run import Run
 from raft_core.analysis.why.dropped import list_dropped
 from raft_core.analysis.why.entries import find_entry, name_entry
 from raft_core.analysis.why.harm_texts import Outcomes, Upheld
-from raft_core.analysis.why.harms import LOST, is_doomed, list_unsafe
+from raft_core.analysis.why.harms import list_unsafe
 from raft_core.analysis.why.history import leads
 from raft_core.analysis.why.model import Harm, WhyAnswer
 from raft_core.check import Finding
@@ -120,12 +121,17 @@ def describe_request(other: OtherRun, command: Command, harm: Harm | None = None
     operation, request = other.find_request(command), name_request(command)
     if operation is None:
         return _describe_entry(other, command)
-    if operation.outcome == "timeout":
+    fate = other.judge(operation)
+    if fate.harm == "lost_write":
+        return Outcomes.acknowledged_and_lost(request)
+    if fate.answer == "unanswered":
         return Outcomes.unanswered(client=command.client_id, request=request)
-    if operation.outcome != "ok":
-        return (Outcomes.waits if operation.outcome == "pending" else Outcomes.refused)(request)
-    if command.op == "get":
+    if fate.answer in ("waiting", "refused"):
+        return (Outcomes.waits if fate.answer == "waiting" else Outcomes.refused)(request)
+    if fate.answer == "returned":
         return Outcomes.finds_nothing() if operation.result is None else Outcomes.returns(str(operation.result))
+    if fate.answer == "condition_failed":
+        return Outcomes.condition_fails(request)
     if harm and harm.wrong and harm.wrong.kind == "twice" and not other.run.checks.findings:
         return Outcomes.runs_once(request)
     return Outcomes.confirmed(request=request, server=server_name(operation.server))
@@ -148,8 +154,8 @@ def _describe_entry(other: OtherRun, command: Command, harm: Harm | None = None)
         if request is not None and request.outcome != "ok":
             return Outcomes.unconfirmed(entry=entry, client=command.client_id)
         return Outcomes.uncommitted(entry=entry, servers=servers)
-    wrong = [(each.client, each.serial) for each in other.run.status.latest.wrong_answers if each.kind in LOST]
-    if not holders or (same.client_id, same.serial_number) in wrong or is_doomed(other.run, index):
+    is_lost = request is not None and other.judge(request).harm == "lost_write"
+    if is_lost or not holders or is_doomed(other.run.world(), other.run.checks, index):
         return Outcomes.lost(entry=name_entry(committed, index), servers=servers)
     if harm and request and request.outcome == "ok" and request.retries:
         client = other.original.world(harm.position).clients[command.client_id]

@@ -6,6 +6,7 @@ from dataclasses import replace
 from itertools import combinations
 from typing import Final
 
+from raft_core.analysis.facts.reach import leaders_of
 from raft_core.explore.seeded_random import SeededRandom
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.messages import InstallSnapshotReply
@@ -14,7 +15,6 @@ from raft_core.phrase import Text, Texts
 from raft_core.practice.histories import TermHistory, electable, hold_election, random_histories, replicate
 from raft_core.practice.puzzles.puzzle import Puzzle
 from raft_core.practice.recorder import BY_HAND, Recorder
-from raft_core.script.predicate.view import leaders
 from raft_core.sim.world import World
 
 STALLED_TERMS: Final = 5
@@ -150,7 +150,7 @@ def _rivals(run: Recorder, count: int, goal: str) -> Puzzle:
         setup=_hand_over(run),
         goal=goal,
         verbs=("cut", "heal", "timeout"),
-        is_solved=lambda world: len(leaders(world)) >= count,
+        is_solved=lambda world: len(leaders_of(world)) >= count,
         claim=f"leaders = {count}",
         idea=Goals.leaders_idea(),
         required="cut",
@@ -244,7 +244,7 @@ def _shrink(random: SeededRandom) -> Puzzle:
 
 def _can_commit(world: World) -> bool:
     """Return whether there is a leader, and a majority of its voters is running."""
-    for leader in leaders(world):
+    for leader in leaders_of(world):
         voters = leader.node.configuration.voters
         if 2 * sum(world.server(voter).up for voter in voters) > len(voters):
             return True
@@ -264,7 +264,7 @@ def _forgotten_vote(random: SeededRandom) -> Puzzle | None:
         setup=_hand_over(run),
         goal=Goals.forgotten_vote(leader=server_name(leader), term=run.node(leader).current_term),
         verbs=("crash", "restart", "heal", "timeout"),
-        is_solved=lambda world: len(terms := [each.node.current_term for each in leaders(world)]) > len(set(terms)),
+        is_solved=lambda world: len(terms := [each.node.current_term for each in leaders_of(world)]) > len(set(terms)),
         claim="violated.election_safety",
         idea=Goals.vote_idea(),
     )
@@ -280,7 +280,7 @@ def _lost_tail(random: SeededRandom) -> Puzzle:
         setup=_hand_over(run),
         goal=Goals.lost_tail(leader=server_name(leader), index=index),
         verbs=("crash", "restart", "timeout"),
-        is_solved=lambda world: any(not _has_write(each.node, index, term) for each in leaders(world)),
+        is_solved=lambda world: any(not _has_write(each.node, index, term) for each in leaders_of(world)),
         claim="violated.leader_completeness",
         idea=Goals.tail_idea(),
     )
@@ -299,7 +299,7 @@ def _prevent_elections(run: Recorder, term: int, goal: str, idea: str) -> Puzzle
         is_solved=lambda world: any(each.node.current_term >= term for each in world.members()),
         claim=f"max_term = {term} and leaders = 0",
         idea=idea,
-        is_lost=lambda world: bool(leaders(world)),
+        is_lost=lambda world: bool(leaders_of(world)),
     )
 
 
@@ -363,7 +363,7 @@ def _depose(random: SeededRandom) -> Puzzle:
         setup=run.script,
         goal=Goals.depose(server_name(leader)),
         verbs=("cut", "heal", "heartbeat", "timeout"),
-        is_solved=lambda world: not leaders(world) and world.is_settled(),
+        is_solved=lambda world: not leaders_of(world) and world.is_settled(),
         claim="leaders = 0 and quiet",
         idea=Goals.depose_idea(),
     )

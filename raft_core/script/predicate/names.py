@@ -5,7 +5,8 @@ from dataclasses import dataclass
 from itertools import combinations
 from typing import Final, Generic, TypeAlias, TypeVar
 
-from raft_core.analysis.stalls.damage import find_lost_writes
+from raft_core.analysis.facts.losses import count_replaced_writes, find_losses
+from raft_core.analysis.facts.reach import count_spare_voters, leaders_of
 from raft_core.analysis.stalls.valence import Valence
 from raft_core.check import PROPERTIES
 from raft_core.ids import NOBODY, SERVER_NAMES, SIMULATED, ServerId, server_number
@@ -13,7 +14,7 @@ from raft_core.machine import Command, Result
 from raft_core.metrics import CLUSTER_METRICS, SERVER_METRICS
 from raft_core.role import Candidate, Leader, PeerProgress
 from raft_core.script.predicate.outlook import holds_in_trial, is_idle
-from raft_core.script.predicate.view import View, converged, count_spare_voters, leader, leaders
+from raft_core.script.predicate.view import View, converged, leader
 from raft_core.settings import SETTINGS, format_setting
 from raft_core.sim.client import Client
 from raft_core.sim.intervention import REFUSAL_RULES
@@ -218,7 +219,7 @@ CLIENT_FIELDS: Final[dict[str, PredicateField[Client]]] = {
 
 CLUSTER_FIELDS: Final[dict[str, PredicateField[View]]] = {
     "leader": PredicateField("the up leader of the highest term", lambda view: _name(leader(view.world))),
-    "leaders": PredicateField("how many up servers believe they lead", lambda view: len(leaders(view.world))),
+    "leaders": PredicateField("how many up servers believe they lead", lambda view: len(leaders_of(view.world))),
     "converged": PredicateField("whether all members agree", lambda view: converged(view.world), is_boolean=True),
     "spare_voters": PredicateField(
         "how many more of the leader's voters may fail", lambda view: count_spare_voters(view.world)
@@ -256,7 +257,11 @@ CLUSTER_FIELDS: Final[dict[str, PredicateField[View]]] = {
     ),
     "lost_writes": PredicateField(
         "at how many acknowledged writes' indices a server has applied something else",
-        lambda view: len(find_lost_writes(view.world, view.checks)),
+        lambda view: count_replaced_writes(view.world, view.checks),
+    ),
+    "gone_writes": PredicateField(
+        "how many acknowledged writes the lab reports as lost, also those that no disk has any more",
+        lambda view: len(find_losses(view.world, view.checks)),
     ),
     "violations": PredicateField("how many violations were found", lambda view: len(view.checks.findings)),
     "safety_violations": PredicateField(

@@ -2,10 +2,10 @@
 
 from dataclasses import dataclass, field
 
+from raft_core.analysis.facts.reach import leaders_of
 from raft_core.check import Checks
 from raft_core.ids import NOBODY, ServerId
 from raft_core.log import same_entry
-from raft_core.role import LEADER
 from raft_core.sim.server import Server
 from raft_core.sim.world import World
 
@@ -23,28 +23,9 @@ class View:
     trials: dict[str, bool] = field(default_factory=dict, compare=False, repr=False)
 
 
-def leaders(world: World) -> list[Server]:
-    """Return the running servers in the leader role."""
-    return [server for server in world.members() if server.up and server.node.role.kind == LEADER]
-
-
 def leader(world: World) -> ServerId:
     """Return the running leader with the highest term, or NOBODY."""
-    best, term = NOBODY, -1
-    for server in leaders(world):
-        if server.node.current_term > term:
-            best, term = server.id, server.node.current_term
-    return best
-
-
-def count_spare_voters(world: World) -> int | None:
-    """Return how many more of the leader's voters can fail before it has no majority, or None without a leader."""
-    chief = leader(world)
-    if chief == NOBODY:
-        return None
-    running = {server.id for server in world.members() if server.runs}
-    groups = world.server(chief).node.configuration.majorities
-    return min(len(running.intersection(voters)) - (len(voters) // 2 + 1) for voters in groups)
+    return next((server.id for server in leaders_of(world)), NOBODY)
 
 
 def converged(world: World) -> bool:

@@ -220,10 +220,13 @@
 
 /**
  * The reply to a successful request, with the branch and its last position afterwards.
+ *
+ * `followed` is the number of an intervention's lines in `then` that were applied too.
  * @typedef {object} Accepted
  * @property {number} request
  * @property {string} branch
  * @property {number} position
+ * @property {number} [followed]
  */
 
 /**
@@ -829,7 +832,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
 /**
  * A frame from the browser, before the socket adds `request`.
  * @typedef {(
- *   {type: "intervene", directive: string, branch: string, position: number|null, shown_us?: number|null, is_whole?: boolean} |
+ *   {type: "intervene", directive: string, branch: string, position: number|null, shown_us?: number|null, is_whole?: boolean, then?: string[]} |
  *   {type: "act", text: string, speed: number, branch: string, position: number|null, auto: boolean, pauses: boolean, began?: number, only_first?: boolean} |
  *   {type: "restart_step", step: number} |
  *   {type: "open_step", step: string} |
@@ -865,7 +868,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
 /** The types of the frames that need a `request` number, which the reply repeats. */
 export const NUMBERED = new Set(["intervene", "act", "restart_step", "open_step", "skip_question", "step", "next_interesting", "fork", "seek", "explain", "preview", "what_if", "diagnose", "judge_goal", "find_near_miss", "sweep", "preview_move", "move_action", "answer", "find_break", "sync"]);
 
-/** The verbs of Raft script that disturb no lesson and need no undo. */
+/** The verbs of Raft script that disturb no lesson. */
 export const HARMLESS_VERBS = new Set(["client", "deliver", "heartbeat"]);
 
 /** The properties whose violation is harm. */

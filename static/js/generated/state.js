@@ -434,6 +434,16 @@
  */
 
 /**
+ * The action to which a step belongs. One with several lines began at `first`, and replaces their actions.
+ *
+ * `sentence` has a key of the welcome frame's `sentences`.
+ * @typedef {object} StepAction
+ * @property {number} first
+ * @property {"crash"|"restart"|"pause"|"cut"|"repair"|"change"|"timeout"|"heartbeat"|"request"|"delivery"|"setting"|"rule"|"other"} kind
+ * @property {Said} sentence
+ */
+
+/**
  * An event, named in the past tense. Its other fields depend on the kind.
  *
  * `sentence` describes it, with a key of the welcome frame's `sentences`. The values that it omits are fields of the
@@ -593,6 +603,10 @@
  * @property {WrongAnswer[]} [wrong_answers]
  * @property {WrongAnswer[]} [doomed_writes]
  * @property {RunHarm[]} [harms]
+ * @property {string[]} [working]
+ * @property {Side[]} [sides]
+ * @property {{[key: string]: string[]}} [unreached]
+ * @property {{[key: string]: LostEntries}} [lost_entries]
  */
 
 /**
@@ -624,6 +638,7 @@
  * @property {Cause} cause
  * @property {Event[]} events
  * @property {Delta} delta
+ * @property {StepAction} [action]
  * @property {Reading} [metrics]
  * @property {Sample} [sample]
  * @property {CommitChange} [committed]
@@ -657,6 +672,34 @@
  * @property {number[]} votes_needed
  * @property {"listeners"|"replies"|null} lacks
  * @property {string[]} reached
+ */
+
+/**
+ * The number of a side's working servers among one set of voters.
+ * @typedef {object} SideCount
+ * @property {number} present
+ * @property {number} voters
+ */
+
+/**
+ * A side of a partition, with a count for each set of voters: the old and the new during joint consensus.
+ *
+ * Under a changed rule, a side can have "enough" without a majority, or "not_enough" with one. The `verdict` is None
+ * if one count would mislead. While the servers disagree about the membership, `informed` says whose voters count.
+ * @typedef {object} Side
+ * @property {string[]} servers
+ * @property {"majority"|"enough"|"not_enough"|"minority"|null} verdict
+ * @property {SideCount[]} counts
+ * @property {string} informed
+ */
+
+/**
+ * The committed entries of one log that go missing, each as the first and the last index of a range.
+ *
+ * The latest leader lacks the `doomed` ones, and will replace them. The `overwritten` ones have been removed.
+ * @typedef {object} LostEntries
+ * @property {[number, number][]} doomed
+ * @property {[number, number][]} overwritten
  */
 
 /**
@@ -721,6 +764,9 @@
  * `doomed_writes` were confirmed, and are missing on the latest leader, which has not yet replaced them. `harms` has
  * all that has gone wrong so far, the most important first.
  *
+ * `working` are the servers that run and can store entries. `sides` is empty without a partition. `unreached` has the
+ * voters to which a leader or candidate without a quorum has no link in both directions.
+ *
  * An imported log has no `availability` or `trouble`, because it does not show which servers are down or cut off.
  * @typedef {object} Status
  * @property {Availability|null} availability
@@ -730,6 +776,10 @@
  * @property {WrongAnswer[]} wrong_answers
  * @property {WrongAnswer[]} doomed_writes
  * @property {RunHarm[]} harms
+ * @property {string[]} working
+ * @property {Side[]} sides
+ * @property {{[key: string]: string[]}} unreached
+ * @property {{[key: string]: LostEntries}} lost_entries
  */
 
 export {};

@@ -4,10 +4,10 @@
 
 import { list } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
-import { isWorking, leadersOf, MANUAL_FAILOVER, rivalConfigurations } from "./members.js";
+import { leadersOf, MANUAL_FAILOVER, rivalConfigurations } from "./members.js";
 import { quorumsOf } from "./quorum.js";
 import { describeQuorums } from "./quorum_sentences.js";
-import { shortReach, statusOf } from "./status.js";
+import { isWorking, shortReach, statusOf } from "./status.js";
 import { isUnknown } from "./unknown.js";
 
 /**
@@ -54,9 +54,9 @@ function shortfall(quorums, ids) {
  * @param {State} state
  * @param {Availability} availability
  */
-function describeStuck({ servers }, { informed, obstacle, may_have_leader }) {
-  const [ids, { quorums }] = [Object.keys(servers), servers[informed]];
-  const [up, working] = [ids.filter((id) => servers[id].up), ids.filter((id) => isWorking(servers[id]))];
+function describeStuck(state, { informed, obstacle, may_have_leader }) {
+  const [{ servers }, { working }] = [state, statusOf(state)];
+  const [up, { quorums }] = [Object.keys(servers).filter((id) => servers[id].up), servers[informed]];
   if (up.length === 0) return t("Every server is down.");
   const { isOne, ...few } = shortfall(quorums, obstacle === "down" ? up : working);
   const majority = { share: outOfVoters(quorums, (one) => one.needed) };
@@ -97,7 +97,7 @@ function describeFacts(state, { informed: id, group, has_quorum, rivals }) {
     return t("{id} is leader but hears from only {share} and needs {needed}.", values);
   }
   if (short) return t("{id} is the leader but reaches only {share} and needs {needed}.", values);
-  if (!isWorking(state.servers[id])) return t("{id} is the leader but can't store entries right now.", values);
+  if (!isWorking(state, id)) return t("{id} is the leader but can't store entries right now.", values);
   if (!has_quorum) return t("{id} is the leader, but only {share} can store its entries. It needs {needed}.", values);
   if (transfer) {
     return t("{id} is the leader but isn't taking writes while it hands over to {to}.", { id, to: transfer.target });

@@ -2,6 +2,8 @@
 
 /** @import { Link, Settings, State } from "../generated/state.js" */
 
+import { statusOf } from "./status.js";
+
 /**
  * A pair of servers. `a` is the one that comes first on the ring.
  * @typedef {object} Pair
@@ -104,11 +106,10 @@ export function groupsOf(state) {
 }
 
 /**
- * Return the partitions of the servers that are up. One that is down does not join two sides.
+ * Return the partitions of the servers that work. One that doesn't can't join two sides.
  * @param {State} state
  */
-export const runningGroupsOf = (state) =>
-  groupsBy(pairsOf(state), Object.keys(state.servers).filter((id) => state.servers[id].up));
+export const workingGroupsOf = (state) => groupsBy(pairsOf(state), statusOf(state).working);
 
 /** @type {WeakMap<Pair[], string[][]>} */
 const grouped = new WeakMap();

@@ -4,18 +4,12 @@
 
 import { committedEntry, committedIn } from "./committed.js";
 import { groupsOf } from "./links.js";
-import { isRemoved } from "./status.js";
+import { isRemoved, isWorking } from "./status.js";
 
 /** @typedef {"voter"|"joining"|"leaving"|"learner"|"outside"} Membership */
 
 /** @param {Server} server */
 export const isRunning = ({ up, paused }) => up && !paused;
-
-/**
- * Return whether a server can store and acknowledge an entry.
- * @param {Server} server
- */
-export const isWorking = (server) => isRunning(server) && (server.disk ?? "works") === "works";
 
 /**
  * Return the leaders that are up, highest term first.
@@ -153,7 +147,7 @@ export function membershipStatus(state, id) {
 export function disruptsIfRemoved(state, id) {
   const { pre_vote, leader_stickiness, variant, timers } = state.settings;
   const [server, leader] = [state.servers[id], leaderToAsk(state)?.[0]];
-  return !pre_vote && !leader_stickiness && variant.length === 0 && timers === "auto" && isWorking(server) &&
+  return !pre_vote && !leader_stickiness && variant.length === 0 && timers === "auto" && isWorking(state, id) &&
     server.role !== "leader" && server.configuration.voters.includes(id) &&
     groupsOf(state).some((side) => side.includes(id) && side.includes(leader ?? ""));
 }

@@ -1,8 +1,7 @@
-// Lines of Raft script in words.
+// The labels of moves that a menu, a hint or a lesson offers. An action that has been done gets its sentence from the server.
 
 import { t, tc } from "../words/translate.js";
 import { MANUAL_FAILOVER } from "./members.js";
-import { describeSetting } from "./setting_sentences.js";
 
 /**
  * Return whether a person names the leader, which a script does with `timeout`.
@@ -67,10 +66,7 @@ const SENTENCES = [
   [/^disk (S\d)/, (id) => t("Change {id}'s disk", { id })],
   [/^clock (S\d)/, (id) => t("Change {id}'s clock", { id })],
   [/^timer (S\d)/, (id) => t("Change {id}'s election timeout", { id })],
-  [
-    /^set (.+)/,
-    (pairs) => [...pairs.matchAll(/(\w+)=(\S+)/g)].map(([, key, to]) => describeSetting(key, to)).join(" "),
-  ],
+  [/^set (\w+)/, (key) => t("Change the setting {key}", { key })],
 ];
 
 /**

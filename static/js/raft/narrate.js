@@ -4,11 +4,8 @@
 
 import { capital, withoutFullStop } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
-import { describeSides } from "./link_sentences.js";
-import { describeMove } from "./move_sentences.js";
 import { foregroundClients } from "./outcomes.js";
 import { say } from "./phrases.js";
-import { describeSetting } from "./setting_sentences.js";
 
 /**
  * Format the range of the log that an event refers to, if any.
@@ -26,7 +23,6 @@ function indicesOf(event) {
  * @param {Record<string, string>} [values] replacements, such as the command of an entry in place of its index
  */
 export function sentenceOf(event, values) {
-  if (event.kind === "SettingChanged") return describeSetting(event.key, event.value);
   const { sentence } = event;
   return sentence
     ? say(sentence.key, { .../** @type {{}} */ (event), indices: indicesOf(event), ...sentence.values, ...values })
@@ -34,16 +30,56 @@ export function sentenceOf(event, values) {
 }
 
 /**
- * Return an event's sentence with its detail, such as the reason for a refusal. A state's only client has no name.
+ * Return the value that names a state's only client, which has no name on screen.
+ * @param {unknown} client
+ * @param {State|null} [state]
+ * @returns {Record<string, string>}
+ */
+function soleClient(client, state) {
+  const clients = state ? foregroundClients(state) : [];
+  return clients.length === 1 && clients[0][0] === client ? { client: say("requests.sole_client", {}) } : {};
+}
+
+/**
+ * Return an event's sentence with its detail, such as the reason for a refusal.
  * @param {Event} event
  * @param {State|null} [state]
  */
 export function describeEvent(event, state) {
-  const clients = state ? foregroundClients(state) : [];
-  const isSole = "client" in event && clients.length === 1 && clients[0][0] === event.client;
-  const says = isSole ? capital(sentenceOf(event, { client: say("requests.sole_client", {}) })) : sentenceOf(event);
+  const named = soleClient("client" in event && event.client, state);
+  const says = named.client ? capital(sentenceOf(event, named)) : sentenceOf(event);
   return event.detail ? `${says} ${say(event.detail.key, event.detail.values)}` : says;
 }
+
+/**
+ * Return the sentence of the action that a step belongs to, or "" if it is none.
+ * @param {Step} step
+ * @param {State|null} [state]
+ */
+export function describeAction({ action }, state) {
+  if (!action) return "";
+  const { key, values } = action.sentence;
+  const named = soleClient(values.client, state);
+  return named.client ? capital(say(key, { ...values, ...named })) : say(key, values);
+}
+
+/** The kinds of event about which their action says more. */
+const FAULTS = new Set([
+  "LinkCut",
+  "LinkHealed",
+  "LinkChanged",
+  "SettingChanged",
+  "DiskChanged",
+  "DiskWiped",
+  "ServerRestarted",
+]);
+
+/**
+ * Return whether an event is told by the sentence of its step's action.
+ * @param {Event} event
+ * @param {Step} step
+ */
+export const isToldAsAction = ({ kind }, { action }) => action !== undefined && FAULTS.has(kind);
 
 /**
  * Return whether a step has ignored a reply to an election that its receiver has left behind.
@@ -136,16 +172,14 @@ export function narrate(step, state = null, previous = null) {
     if (event.kind === "ElectionStarted" && ["timer", "intervention"].includes(step.cause.kind)) {
       return `${t("{id}'s election timer expired.", { id: event.server })} ${describeEvent(event)}`;
     }
-    const isLink = event.kind === "LinkCut" || event.kind === "LinkHealed";
-    return (isLink && previous && state && describeSides(previous, state)) || describeEvent(event, state);
+    return isToldAsAction(event, step) ? describeAction(step) : describeEvent(event, state);
   }
   const events = step.events.filter(({ sentence }) => sentence).sort((one, two) => weight(one) - weight(two));
   const notable = events.filter(({ kind }) => !MINOR.has(kind));
   const sentences = events.length > 0
     ? (notable.length > 0 ? notable : events).map(describe)
     : step.events.flatMap((event) => describeTraffic(event, step, state, previous) || []);
-  const { directive, says } = step.cause;
   return sentences.length > 0
     ? [...new Set(sentences)]
-    : [t("{sentence}.", { sentence: withoutFullStop(directive ? describeMove(directive) : says) })];
+    : [describeAction(step, state) || t("{sentence}.", { sentence: withoutFullStop(step.cause.says) })];
 }

@@ -1,4 +1,4 @@
-// The sides of a partition: whether one has a majority, the script that moves a server to another, and the links that a script leaves.
+// The sides of a partition: their quorums, the script that moves a server to another, and the links that a script leaves.
 
 /** @import { State } from "../generated/state.js" */
 
@@ -15,21 +15,6 @@ import { quorumsOf } from "./quorum.js";
 export function quorumsOfSide(state, ids) {
   const informed = state.servers[informedOf(state, ids)];
   return informed.quorums.some(({ voters }) => voters.length > 0) ? informed.quorums : quorumsOf(state);
-}
-
-/**
- * Count the running voters among some servers, for each quorum that they would need.
- * @param {State} state
- * @param {string[]} ids
- * @returns {{counts: {present: number, voters: number}[], isEnough: boolean}}
- */
-export function countVoters(state, ids) {
-  const counts = quorumsOfSide(state, ids).map(({ voters, needed }) => ({
-    present: voters.filter((id) => ids.includes(id) && state.servers[id].up).length,
-    voters: voters.length,
-    needed,
-  }));
-  return { counts, isEnough: counts.every(({ present, needed }) => present >= needed) };
 }
 
 /**

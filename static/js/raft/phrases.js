@@ -5,6 +5,7 @@
 import { counting } from "../words/numbers.js";
 import { fill } from "../words/translate.js";
 import { spellWrite } from "./commands.js";
+import { knownVariant } from "./rulebook.js";
 
 /** @typedef {{key: string, values: Record<string, string|number|Spoken>}} Said */
 /** @typedef {{says: string, said?: Said|null}} Spoken */
@@ -48,7 +49,7 @@ export function translate({ says, said }) {
   const text = said ? known[said.key] : undefined;
   if (!said || text === undefined) return says;
   return fill(text, said.values, counted, (name) => {
-    const value = said.values[name];
+    const value = (name === "title" && knownVariant(String(said.values.variant))?.title) || said.values[name];
     return typeof value === "object" ? translate(value) : formatValue(String(value));
   });
 }

@@ -11,6 +11,10 @@ const UNKNOWN = {
   wrong_answers: [],
   doomed_writes: [],
   harms: [],
+  working: [],
+  sides: [],
+  unreached: {},
+  lost_entries: {},
 };
 
 /**
@@ -25,6 +29,13 @@ export const statusOf = (state) => state.status ?? UNKNOWN;
  * @param {string} id
  */
 export const isRemoved = (state, id) => statusOf(state).removed.includes(id);
+
+/**
+ * Return whether a server can store and acknowledge an entry.
+ * @param {State} state
+ * @param {string} id
+ */
+export const isWorking = (state, id) => statusOf(state).working.includes(id);
 
 /**
  * Return what keeps a leader from a quorum, with the servers that it does have, or null if it has one.

@@ -67,12 +67,12 @@ function asDone(line) {
  * Find the actions of a lesson step that a run contains, in order, so that they can be ticked again after a reload.
  * @param {{id: string, text: string}[]} acts in the order of the text
  * @param {Step[]} steps the simulation steps since the lesson step began
- * @returns {{id: string, from: number, to: number}[]} the position at which each action began, and at which the next
- *   one began
+ * @returns {{id: string, from: number, lines: number, to: number}[]} the position at which each action began, the
+ *   number of its lines, and the position at which the next one began
  */
 export function doneBefore(acts, steps) {
   const interventions = steps.filter(({ cause }) => cause.kind === "intervention");
-  /** @type {{id: string, from: number, to: number}[]} */
+  /** @type {{id: string, from: number, lines: number, to: number}[]} */
   const found = [];
   let next = 0;
   for (const { id, text } of acts) {
@@ -86,7 +86,7 @@ export function doneBefore(acts, steps) {
     const from = interventions[at].position - 1;
     const before = found.at(-1);
     if (before) before.to = from;
-    found.push({ id, from, to: steps.at(-1)?.position ?? from });
+    found.push({ id, from, lines: lines.length, to: steps.at(-1)?.position ?? from });
     next = at + lines.length;
   }
   return found;

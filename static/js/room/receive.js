@@ -139,7 +139,6 @@ function branches(lab, frame) {
     const continues = next?.replaces_parent && next.parent === playhead.branch;
     // Until its first step arrives, the branch would show the time of the step before.
     if (continues) store.addSteps(next.id, [], next.time_us);
-    else lab.uiState.undoable = null;
     // On the new branch, the selected event's position belongs to another event or to none.
     const { selection } = lab.uiState;
     if (selection?.kind === "event" && !store.isShared(frame.branch, came.branch, selection.position)) {
@@ -326,7 +325,7 @@ export function createReceive(lab) {
     branches: (frame) => branches(lab, frame),
     pace: (frame) => pace(lab, frame),
     standing: (frame) => void (uiState.standing = frame.reason === null ? null : frame),
-    accepted: ({ request, branch, position }) => {
+    accepted: ({ request, branch, position, followed }) => {
       if (request === uiState.syncRequest) {
         uiState.syncRequest = null;
         for (const action of lab.deferred.splice(0)) lab.send(action);
@@ -342,11 +341,10 @@ export function createReceive(lab) {
       if (act?.lines) lab.acceptedActions.set(`${branch} ${position}`, act);
       if (act) lab.dismiss(UNDO);
       if (act || lab.interventions.has(request)) [REFUSAL, PAUSED].forEach((about) => lab.dismiss(about));
-      if (act) uiState.undoable = null;
       // A line that lets time pass is no move, so it must not dismiss a harm that happens in that time.
       const line = lab.interventions.get(request)?.text;
       if (line && !/^(run|settle|step)\b[^;\n]*$/.test(line)) uiState.movedAt = position;
-      continueIntervention(lab, { request, branch, position });
+      continueIntervention(lab, { request, branch, position, followed });
     },
     refused: (frame) => {
       const act = lab.pendingActions.get(frame.request);

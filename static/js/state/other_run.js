@@ -79,7 +79,6 @@ export function withOtherRun(vm) {
     rate: 0,
     role: "watch",
     gestures: [],
-    undoable: null,
     culprits: [],
     blamed: [],
     selection: null,

@@ -35,7 +35,6 @@ import { speedAfter } from "./pacing.js";
  * @property {number} actedAt
  * @property {number} [movedAt]
  * @property {{position: number, time_us: number}} [dismissed] the step at which the user last dismissed a harm
- * @property {string|null} [undoable]
  * @property {boolean} [acting]
  * @property {string|null} [viewpoint]
  * @property {number[]} began
@@ -311,7 +310,6 @@ export function viewModel(store, playhead, uiState, at_ms) {
     actedAt: uiState.actedAt,
     movedAt: uiState.movedAt,
     dismissedAt: dismissedAt(store, branch, uiState),
-    undoable: uiState.undoable,
     acting: uiState.acting,
     // A rewind can go back to before the server was added.
     viewpoint: state?.servers[uiState.viewpoint ?? ""] ? uiState.viewpoint : null,

@@ -181,7 +181,6 @@
  * @property {string|null} [showing] the lesson action that is being replayed
  * @property {number} [dismissedAt] the position up to which the user has dismissed the harm of this branch
  * @property {number} [movedAt] the position of the last intervention that was made by hand on this page
- * @property {string|null} [undoable] the script of that intervention, while the stage offers to undo it
  * @property {boolean} [acting] only some lines of a gesture have been carried out so far
  * @property {string|null} [viewpoint] the server from whose point of view the cluster is shown
  * @property {Record<string, number>} [heard] the time at which that server last received a message from each of the

@@ -9,9 +9,9 @@ import pytest
 from app.cli import main
 from raft_core import parse, run
 from raft_core.analysis.facts.durations import timing_of
+from raft_core.analysis.facts.losses import find_losses
 from raft_core.analysis.facts.reach import leaders_of
 from raft_core.analysis.facts.removal import removed_servers
-from raft_core.analysis.stalls.damage import find_lost_writes
 from raft_core.analysis.stalls.texts import Attempts, Cures, Stalls
 from raft_core.event import BecameLeader
 from raft_core.script import parse_directive
@@ -91,7 +91,7 @@ def test_the_transcript_of_a_reported_stall_has_its_cause_and_cures(name, transc
 
 def test_restarting_the_wiped_server_would_lose_the_write():
     session = play(read_case("advice-followed"))
-    assert len(find_lost_writes(session.world(session.main), session.checks(session.main))) == 1
+    assert len(find_losses(session.world(session.main), session.checks(session.main))) == 1
 
 
 @pytest.mark.parametrize("name", CAUSES)
@@ -165,7 +165,7 @@ def follow(session, script, timeouts=8, seed=None):
         while step := session.advance(fork, until_us):
             elected[-1] += sum(isinstance(event, BecameLeader) for event in step.events)
     world, checks = session.world(fork), session.checks(fork)
-    is_harmed = any(each.property != "liveness" for each in checks.findings[known:]) or find_lost_writes(world, checks)
+    is_harmed = any(each.property != "liveness" for each in checks.findings[known:]) or find_losses(world, checks)
     return checks.committed_machine.read("new") is not None, not is_harmed, elected
 
 

@@ -104,8 +104,8 @@ def check_labels(said, events, world):
     for event in events:
         if isinstance(event, MessageDelivered) and event.number > world.messages_sent:
             assert side_of[SERVER_NAMES[event.message.source]] == side_of[SERVER_NAMES[event.message.target]]
-    if said["verdict"] in ("commits", "elects"):
-        assert all(said["sides"][side_of[name]]["hasMajority"] for name in acknowledged(events))
+    if said["verdict"] in ("commits", "elects") and len(said["sides"]) > 1:
+        assert all(said["sides"][side_of[name]]["look"] == "majority" for name in acknowledged(events))
 
 
 @pytest.mark.slow

@@ -22,7 +22,7 @@ def test_no_step_that_changes_a_verdict_is_skipped(seed, options):
         fresh = StatusHistory(session.timeline.world(session.main, position), session.checks(session.main)).latest
         kept = broadcast.active.status.at(position)
         # These depend on the earlier steps, which a new history does not have.
-        kept = replace(kept, trouble=None, wrong_answers=[], doomed_writes=[], harms=[])
+        kept = replace(kept, trouble=None, wrong_answers=[], doomed_writes=[], harms=[], lost_entries={})
         assert kept == replace(fresh, trouble=None), position
 
 

@@ -109,7 +109,7 @@ def test_a_write_is_lost_only_when_no_server_has_it_or_another_entry_is_committe
             node.log.append(Entry(1, COMMAND, write.command) if "has" in facts else Entry(2, NOOP, None))
         if "leads" in facts:
             node.role = Leader({}, [], 0)
-    verdict = WriteJudge(world, checks, [], [], []).judge(write, None)
+    verdict = WriteJudge(world, checks, [], []).judge(write, None)
     assert (verdict and verdict.kind) == kind
 
 

@@ -1,11 +1,14 @@
 """Checks that compare each kind of moment with the recorded run. A kind without a check fails the test."""
 
 import re
+from dataclasses import replace
 
 import pytest
 
 from app.learning.explain.sentences import headline
 from raft_core import event as happened
+from raft_core.analysis.facts.action_sentences import describe_action_at
+from raft_core.analysis.facts.actions import find_action
 from raft_core.analysis.facts.durations import timing_of
 from raft_core.analysis.why.model import CausalMoment
 from raft_core.configuration import ADD_LEARNER, ADD_VOTER, PROMOTE, RECONFIGURE, REMOVE
@@ -15,18 +18,19 @@ from raft_core.log import COMMAND
 from raft_core.machine import describe_request, in_short, name_request
 from raft_core.messages import AppendEntries
 from raft_core.role import CANDIDATE, FOLLOWER, LEADER, PRE_CANDIDATE
-from raft_core.units import format_range
+from raft_core.units import told_duration
 from raft_core.variant import find
 
 CHANGES = {
-    "moments.addition_requested": ADD_VOTER,
-    "moments.learner_requested": ADD_LEARNER,
-    "moments.promotion_requested": PROMOTE,
-    "moments.removal_requested": REMOVE,
-    "moments.voters_requested": RECONFIGURE,
+    "actions.addition": ADD_VOTER,
+    "actions.learner": ADD_LEARNER,
+    "actions.promotion": PROMOTE,
+    "actions.removal": REMOVE,
+    "actions.voters": RECONFIGURE,
 }
 EVENTS = {
     "events.asked": (happened.ClientInvoked, {}),
+    "actions.asked_server": (happened.ClientInvoked, {}),
     "events.asked_again": (happened.ClientRetried, {}),
     "events.answered": (happened.ClientCompleted, {"outcome": "ok"}),
     "events.refused": (happened.ClientCompleted, {"outcome": "refused"}),
@@ -37,12 +41,11 @@ EVENTS = {
     "events.would_not_vote": (happened.PreVoteAnswered, {"granted": False}),
     "events.ignored_candidate": (happened.CandidateIgnored, {}),
     "events.refused_entries": (happened.EntriesRejected, {}),
-    "events.setting_changed": (happened.SettingChanged, {}),
     "events.message_dropped": (happened.MessageDropped, {"reason": "dropped"}),
     "events.message_delayed": (happened.MessageDelayed, {}),
     "events.message_doubled": (happened.MessageDuplicated, {}),
     "events.resumed": (happened.ServerResumed, {}),
-    "moments.transfer_requested": (happened.TransferStarted, {}),
+    "actions.transfer": (happened.TransferStarted, {}),
 }
 """The sentences that leave no trace in the world, with the event that the step must have."""
 
@@ -56,7 +59,9 @@ class Claim:
 
     def __init__(self, session, moment):
         self.session, self.moment, self.key, self.values = session, moment, moment.says.key, moment.says.values
-        self.before, self.world = (self.world_at(max(0, moment.position - back)) for back in (1, 0))
+        action = find_action(session.timeline, session.main, moment.position) if moment.kind == "action" else None
+        self.before = self.world_at(max(0, (action.first if action else moment.position) - 1))
+        self.world = self.world_at(moment.position)
         self.step = session.timeline.step(session.main, moment.position)
         self.named = {key: servers_in(self.world, each) for key, each in self.values.items() if isinstance(each, str)}
         self.server, self.leader = self.first("server"), self.first("leader")
@@ -84,6 +89,10 @@ class Claim:
 
 def check_moment(session, moment):
     """Compare what a moment says with the world at its position."""
+    if moment.says.key == "actions.then":
+        for says in moment.says.values.values():
+            check_moment(session, replace(moment, says=says))
+        return
     claim = Claim(session, moment)
     assert moment.time_us == claim.world.time_us
     assert moment.directive == (claim.step.cause.directive if moment.kind == "action" else "")
@@ -104,11 +113,11 @@ def check_moment(session, moment):
 
 def check_title(session, step):
     """Compare the title of an action on the network or on the rules with the world after it."""
-    says = headline(step)
+    says = headline(step, None, describe_action_at(session.timeline, session.main, step.position))
     moment = CausalMoment(step.position, step.time_us, "action", says, directive=step.cause.directive)
     assert "variant" not in says
     assert not re.search(r"\b(put|get|append) [xy]\b", says)
-    if says.key.startswith(("links.", "moments.")) and says.key != "links.many_healed":
+    if says.key.startswith(("links.", "actions.", "changed.")):
         check_moment(session, moment)
 
 
@@ -118,9 +127,14 @@ def check_event(claim):
         named = claim.named.get("server") or claim.named["servers"]
         assert (change.verb, set(change.servers)) == (CHANGES[claim.key], {each.id for each in named})
         return None
+    if claim.key.startswith("changed.") and "variant" not in claim.key:
+        assert any(isinstance(each, happened.SettingChanged) for each in claim.step.events)
+        return None
     if claim.key not in EVENTS:
         return NotImplemented
-    if claim.key == "events.asked":
+    if claim.key == "actions.asked_server":
+        assert claim.step.cause.intervention.to == claim.named.pop("server")[0].id
+    if claim.key in ("events.asked", "actions.asked_server"):
         assert (
             describe_request(claim.world.clients[claim.values["client"]].operation.command) == claim.values["request"]
         )
@@ -144,6 +158,8 @@ def check_server(claim):
             assert (claim.earlier(server).up, server.up) == (True, False)
         case "events.restarted":
             assert (claim.earlier(server).up, server.up) == (False, True)
+        case "actions.crashed_and_wiped" | "actions.restarted_empty":
+            assert (server.up, server.node.current_term) == (claim.key == "actions.restarted_empty", 0)
         case "events.paused":
             assert (claim.earlier(server).paused, server.paused) == (False, True)
         case "events.lost_disk":
@@ -151,17 +167,23 @@ def check_server(claim):
         case "events.disk_full" | "events.disk_hangs":
             assert server.disk
             assert (server.disk == "full") == (claim.key == "events.disk_full")
-        case "moments.disk_speed":
-            assert format_range(server.fsync) == claim.values["time"]
+        case "actions.disk_speed":
+            assert all(told_duration(each) in claim.values["time"] for each in server.fsync)
         case "events.clock_changed":
             assert server.clock_percent == claim.values["percent"] != claim.earlier(server).clock_percent
-        case "moments.own_timeout":
+        case "actions.own_timeout":
             assert server.election_timeout != claim.earlier(server).election_timeout
         case "moments.still_waits":
             assert claim.world.clients[claim.values["client"]].pending
         case _:
             return NotImplemented
     return None
+
+
+def is_linked(world, side):
+    """Return whether a message can pass between some servers and any other."""
+    pairs = [(one.id, other.id) for one in side for other in world.members() if other not in side]
+    return not all(world.network.is_cut(*pair) and world.network.is_cut(*pair[::-1]) for pair in pairs)
 
 
 def check_network(claim):
@@ -179,16 +201,28 @@ def check_network(claim):
             )
         case "links.changed" | "links.changed_both_ways":
             assert all(network.link(*each) is not claim.before.network.link(*each) for each in directions)
-        case "links.isolated":
+        case "links.cut_from" | "links.healed_to":
+            links = [(claim.server.id, each.id) for each in claim.named["others"]]
+            assert all(network.is_cut(*each) == (claim.key == "links.cut_from") for each in links)
+        case "links.cut_one_way":
+            assert (network.is_cut(*ends), network.is_cut(*ends[::-1])) == (True, False)
+        case "links.rejoined":
+            assert is_linked(claim.world, claim.named["servers"])
+        case "links.many_healed":
+            assert len(claim.before.network.changed) - len(network.changed) >= claim.values["number"]
+        case "links.isolated" | "links.alone":
             others = [each.id for each in claim.world.members() if each is not claim.server]
             assert all(network.is_cut(claim.server.id, one) and network.is_cut(one, claim.server.id) for one in others)
         case "links.many_cut":
             newly_cut = [each for each in network.changed if network.is_cut(*each) > claim.before.network.is_cut(*each)]
             assert len(set(map(frozenset, newly_cut))) == claim.values["number"]
-        case "moments.separated":
-            pairs = [(one.id, other.id) for one in claim.named["some"] for other in claim.named["others"]]
-            assert all(network.is_cut(one, other) and network.is_cut(other, one) for one, other in pairs)
-        case "moments.healed":
+        case "links.cut_off":
+            assert not is_linked(claim.world, claim.named["servers"])
+        case "links.split":
+            assert not any(
+                is_linked(claim.world, servers_in(claim.world, e)) for e in claim.values["groups"].split("|")
+            )
+        case "links.all_healed":
             assert not any(network.is_cut(*each) for each in network.changed)
         case "moments.too_slow":
             timing = timing_of(claim.world, ends)
@@ -213,7 +247,7 @@ def check_election(claim):
             assert (node.voted_for, node.current_term) == (claim.first("candidate").id, values["term"])
         case "events.stepped_down":
             assert claim.earlier(claim.server).node.role.kind == LEADER != node.role.kind
-        case "moments.timed_out_by_hand":
+        case "actions.timed_out":
             assert claim.moment.directive == f"timeout {node.name}"
         case "moments.still_asks":
             assert node.role.kind in (CANDIDATE, PRE_CANDIDATE)
@@ -318,17 +352,17 @@ def check_origin(claim):
             assert not claim.world.settings.noop
         case "moments.snapshots_on":
             assert (claim.moment.position, bool(claim.world.settings.snapshot_every)) == (0, True)
-        case "moments.variant" | "moments.rule_changed":
+        case "moments.variant" | "changed.variant":
             assert all(find(name).title in claim.moment.says for name in claim.world.settings.variant)
             assert claim.world.settings.variant
-        case "moments.rules_restored":
+        case "changed.variant_none":
             assert not claim.world.settings.variant
-        case "moments.heartbeat_by_hand":
+        case "actions.heartbeats":
             assert claim.moment.directive == f"heartbeat {claim.server.node.name}"
-        case "moments.delivered":
+        case "actions.delivered":
             message = claim.step.cause.flight.message
             assert (message.source, message.target) == (claim.first("source").id, claim.first("target").id)
-        case "moments.no_change":
+        case "actions.no_change":
             assert not claim.step.events
         case "moments.set_up":
             assert claim.moment.position == 0

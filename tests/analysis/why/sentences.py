@@ -6,10 +6,11 @@ from functools import lru_cache
 import pytest
 
 from raft_core import event as happened
+from raft_core.analysis.facts.action_sentences import describe_action
+from raft_core.analysis.facts.actions import list_actions
 from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.why.alternative import play_alternative
 from raft_core.analysis.why.harms import list_unsafe
-from raft_core.analysis.why.moments import describe_action
 from raft_core.analysis.why.texts import Counts
 from raft_core.descriptions.table import tell
 from raft_core.machine import Command, in_short, name_request
@@ -264,8 +265,7 @@ def check_cluster(other, fact):
             assert values["event"] in map(tell, later)
         case "impossible" | "several_impossible":
             timeline, main = other.session.timeline, other.session.main
-            steps = [timeline.step(main, each.position) for each in timeline.recorded(main) if each.intervention]
-            assert values["action"] in map(describe_action, steps)
+            assert values["action"] in [describe_action(timeline, main, each) for each in list_actions(timeline, main)]
         case _:
             return NotImplemented
     return None
@@ -296,6 +296,9 @@ def check_request(other, fact):
         index = name.values["index"]
         logs = [each.node.log for each in servers_in(other.world(), values["servers"])]
         assert all(has(log, committed.entry(index).data) for log in logs)
+    elif key == "acknowledged_and_lost":
+        assert any(each.outcome == "ok" for each in requests)
+        assert "lost_write" in [each.kind for each in other.status.latest.harms]
     elif key in outcomes:
         assert outcomes[key] in [each.outcome for each in requests]
     elif key in ("returns", "finds_nothing"):

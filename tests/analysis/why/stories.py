@@ -1,6 +1,7 @@
 """The lines of an answer, and a check that the answer about a harm names all that the harm needs."""
 
-from raft_core.analysis.reruns.other_run import OtherRun, list_gesture
+from raft_core.analysis.facts import actions as facts
+from raft_core.analysis.reruns.other_run import OtherRun
 from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.why.conditions import Reruns
 from raft_core.variant import find
@@ -22,9 +23,8 @@ def prevents(run, harm, preparation):
 def check_story(run, answer):
     """Check that an answer names each action and rule whose removal prevents its harm, and no other action."""
     harm, named = answer.about, {moment.position for moment in answer.moments if moment.directive}
-    records = Reruns(run, harm.position).records
-    dragged = {each.position for end in range(len(records)) for each in list_gesture(records[: end + 1])[:-1]}
-    actions = {each.position: each.directive for each in records if each.intervention and each.position not in dragged}
+    done = facts.list_actions(run.session.timeline, run.branch, harm.position)
+    actions = {each.last: each.records[-1].directive for each in done}
     needed = {position for position in actions if prevents(run, harm, OtherRun.without(run, position))}
     assert [actions[position] for position in needed - named] == []
     unnamed = set(actions) - named

@@ -6,6 +6,7 @@ import re
 import pytest
 
 from app.learning.explain.why import account
+from raft_core.analysis.facts.actions import list_actions
 from raft_core.event import BecameLeader, ElectionStarted
 from raft_core.ids import server_number
 from tests.analysis.why.random_runs import random_script
@@ -49,10 +50,10 @@ def texts(run, kind):
     return [line["says"] for line in run["lines"] if line["kind"] == kind]
 
 
-@pytest.mark.parametrize("name", [each for each in SCRIPTS if each != "drags"])
+@pytest.mark.parametrize("name", SCRIPTS)
 def test_each_action_has_one_line_and_is_explained_in_words(runs, name):
     run, session = runs[name], runs[name]["session"]
-    actions = [each for each in session.timeline.recorded(session.main) if each.intervention]
+    actions = [each.records[-1] for each in list_actions(session.timeline, session.main)]
     lines = [line for line in run["lines"] if line["kind"] == "action"]
     assert [line["position"] for line in lines] == [each.position for each in actions]
     for line, action in zip(lines, actions, strict=True):

@@ -10,34 +10,39 @@ import { pause, seek } from "./playback.js";
 import { fork, switchBranch } from "./requests.js";
 
 /**
- * Return the position of the last intervention on a branch. A shutdown is undone with the removal that asked for it.
+ * Return the last step of the last action on a branch.
  * @param {import("../../state/store.js").Store} store
  * @param {string} branch
  */
-export const lastIntervention = (store, branch) =>
-  store.stepsOf(branch).findLast(({ cause }) => cause.kind === "intervention" && cause.who !== "shutdown")?.position;
+const lastAction = (store, branch) => store.stepsOf(branch).findLast(({ action }) => action);
 
 /**
- * Undo the last intervention, even if time has passed since. Its results remain on the old branch.
+ * Return the position at which the last action on a branch ended.
+ * @param {import("../../state/store.js").Store} store
+ * @param {string} branch
+ */
+export const lastIntervention = (store, branch) => lastAction(store, branch)?.position;
+
+/**
+ * Undo the last action, even if time has passed since. Its results remain on the old branch.
  * @param {Lab} lab
  */
 export function undo(lab) {
   const { playhead, store, uiState } = lab;
   const { branch } = playhead;
-  const last = lastIntervention(store, branch);
+  const { position: last = 0, action: { first = 0 } = {} } = lastAction(store, branch) ?? {};
   // In a lesson with turns, the earlier steps are not the learner's moves, and the learner sees no branches.
   const hasTurns = uiState.needs?.hasTurns;
-  if (last === undefined || (hasTurns && last <= (uiState.began.at(-1) ?? 0))) {
+  if (!last || (hasTurns && last <= (uiState.began.at(-1) ?? 0))) {
     return lab.notify({ says: t("Nothing to undo yet.") });
   }
   if (!mayAct(lab)) return;
   if (uiState.pace.playing) pause(lab);
   // Undo all lines of a lesson action together, and let its button be pressed again.
-  const action = lab.acceptedActions.get(`${branch} ${last}`);
-  if (action) uiState.acted = new Set([...uiState.acted].filter((id) => id !== action.id));
-  const before = last - (action?.lines ?? 1);
+  const act = lab.acceptedActions.get(`${branch} ${last}`);
+  if (act) uiState.acted = new Set([...uiState.acted].filter((id) => id !== act.id));
+  const before = act ? last - act.lines : first - 1;
   lab.undoing = true;
-  uiState.undoable = null;
   const here = store.branchesSeenFrom(branch).find(({ id }) => id === branch);
   if (here?.parent && before === here.fork_position && !hasTurns) goTo(lab, here.parent, before);
   else fork(lab, before);

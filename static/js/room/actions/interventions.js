@@ -3,7 +3,6 @@
 /** @import { Intervention, Lab, Notice } from "../lab.js" */
 /** @import { Action } from "../../types/view.js" */
 
-import { HARMLESS_VERBS } from "../../generated/frames.js";
 import { t } from "../../words/translate.js";
 import { PAUSED } from "../lab.js";
 import { linesOf } from "../lines.js";
@@ -13,16 +12,7 @@ import { mayAct, notifyUnavailable } from "./guards.js";
 export const UNDO = "undo";
 
 /**
- * Return whether a script needs an offer to undo it. A setting is changed back where it was made.
- * @param {string} script
- */
-function isUndoable(script) {
-  const [verb] = /** @type {string} */ (linesOf(script).at(-1)).split(/\s+/);
-  return !HARMLESS_VERBS.has(verb) && verb !== "set";
-}
-
-/**
- * Send script lines one at a time, each after the previous one was accepted.
+ * Send script lines. The room applies those of a gesture at one instant, and any others are sent when it has replied.
  * @param {Lab} lab
  * @param {Extract<Action, {type: "directive"}>} action
  */
@@ -51,7 +41,8 @@ function sendLine(lab, intervention, branch, position) {
   const [directive, ...lines] = intervention.lines;
   const shown = position !== null && intervention.isHeldBack ? { shown_us: Math.floor(lab.playhead.time_us) } : {};
   const whole = intervention.isWhole ? { is_whole: true } : {};
-  const request = lab.source.send({ type: "intervene", directive, branch, position, ...shown, ...whole });
+  const then = lines.length > 0 ? { then: lines } : {};
+  const request = lab.source.send({ type: "intervene", directive, branch, position, ...shown, ...whole, ...then });
   lab.uiState.acting = request !== null && intervention.first !== undefined;
   if (request !== null) {
     return void lab.interventions.set(request, { ...intervention, lines, branch: intervention.branch ?? branch });
@@ -63,23 +54,19 @@ function sendLine(lab, intervention, branch, position) {
 /**
  * Send the next line of an intervention, or offer to undo it after its last.
  * @param {Lab} lab
- * @param {{request: number, branch: string, position: number}} accepted
+ * @param {{request: number, branch: string, position: number, followed?: number}} accepted
  */
-export function continueIntervention(lab, { request, branch, position }) {
+export function continueIntervention(lab, { request, branch, position, followed = 0 }) {
   const intervention = lab.interventions.get(request);
   if (!intervention) return;
   lab.interventions.delete(request);
-  const { text, lines, first = position } = intervention;
+  const [lines, first] = [intervention.lines.slice(followed), intervention.first ?? position - followed];
   lab.uiState.acting = false;
-  if (lines.length > 0) return sendLine(lab, { ...intervention, first }, branch, null);
+  if (lines.length > 0) return sendLine(lab, { ...intervention, lines, first }, branch, null);
   intervention.accepted?.({ branch, position });
-  if (first < position) {
-    lab.acceptedActions.set(`${branch} ${position}`, { id: "", tries: false, lines: position - first + 1 });
-  }
   // The notice about a new branch has its own Undo. Beginners do not get that notice.
   const hasNotice = branch !== intervention.branch && !intervention.isHeldBack &&
     (lab.uiState.shown?.has("timeline") ?? true);
-  lab.uiState.undoable = !hasNotice && isUndoable(text) ? text : null;
   if (!hasNotice) lab.dismiss(UNDO);
   // A typed line has no place on the screen, and may be the first of several that prepare a run.
   if (!intervention.at) return;

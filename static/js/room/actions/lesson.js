@@ -190,7 +190,10 @@ export function recall(lab, step, acts) {
   );
   const done = countDone(acts, found.at(-1)?.id);
   if (done === 0) return;
-  for (const { id, from, to } of found) lab.done.set(id, { branch: playhead.branch, from, to });
+  for (const { id, from, lines, to } of found) {
+    lab.done.set(id, { branch: playhead.branch, from, to });
+    lab.acceptedActions.set(`${playhead.branch} ${from + lines}`, { id, tries: false, lines });
+  }
   uiState.acted = new Set([...uiState.acted, ...acts.slice(0, done).map(({ id }) => id)]);
   const [{ id, text }, { branch }] = [acts[done - 1], playhead];
   const last = found.at(-1);

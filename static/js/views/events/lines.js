@@ -1,23 +1,21 @@
 // The lines of *What happened*: each action, and each event that made a headline. Repeats share one line.
 
-/** @import { Event, State, Step } from "../../generated/state.js" */
+/** @import { Event, Step } from "../../generated/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
 /** @import { Index, Item } from "../headline/news_index.js" */
 
 import { harmTo } from "../../raft/harm.js";
-import { describeSides } from "../../raft/link_sentences.js";
-import { describeEvent, narrate } from "../../raft/narrate.js";
 import { isUnsafe } from "../../raft/properties.js";
 import { hasRulebook } from "../../raft/rulebook.js";
 import { isFreePlay, isInventing, usesPlainWords } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { createFold } from "../fold.js";
-import { describeItem } from "../headline/news.js";
+import { describeItem, tellAction } from "../headline/news.js";
 import { beginIndex, takeStep } from "../headline/news_index.js";
 
 /**
  * @typedef {object} Line
- * @property {Step} step the first of its repeats, or the last step of a drag
+ * @property {Step} step the first of its repeats, or the last step of an action
  * @property {"action"|"event"|"departure"|"harm"} kind
  * @property {string} says
  * @property {number} count the number of repeats
@@ -31,41 +29,7 @@ import { beginIndex, takeStep } from "../headline/news_index.js";
  * @property {Line[]} lines
  * @property {Map<string, Line>} latest the last line about each subject
  * @property {number} period increases with each fault and each new leader, after which a repeat is news again
- * @property {Step|null} gestureStart the first step of the last action
  */
-
-/**
- * Return whether a step is an action. The shutdown of a removed server belongs to the earlier request.
- * @param {Step} step
- */
-const isAction = ({ cause }) => cause.kind === "intervention" && cause.who !== "shutdown";
-
-/**
- * Return whether a step finishes the drag of several servers, which isolates the first and then makes a partition.
- * @param {Step} earlier
- * @param {Step} step
- */
-const finishesDrag = (earlier, step) =>
-  step.position === earlier.position + 1 && step.time_us === earlier.time_us &&
-  /^(isolate|partition) /.test(earlier.cause.directive ?? "") && /^partition /.test(step.cause.directive ?? "");
-
-/**
- * Describe an action. The headline has the first effect of a request or a timeout, and the list names the action.
- * @param {Step} step
- * @param {string|null} news
- * @param {State|null} state
- */
-function describeAction(step, news, state) {
-  const request = step.events.find(({ kind }) => kind === "ClientInvoked");
-  if (request) return describeEvent(request, state);
-  const election = step.events.find((each) => each.kind === "ElectionStarted" || each.kind === "PreVoteStarted");
-  if (election && step.cause.directive?.startsWith("timeout ")) {
-    return t("{server} was timed out by hand.", { server: election.server });
-  }
-  const [verb, server] = step.cause.directive?.split(" ") ?? [];
-  if (verb === "heartbeat") return t("{server} was told to send heartbeats.", { server });
-  return news ?? narrate(step, state)[0];
-}
 
 /**
  * Return the text of a line.
@@ -96,25 +60,16 @@ function addEvent(story, subject, line) {
 }
 
 /**
- * Add an action, in place of the earlier steps of the same drag.
+ * Add an action, in place of its earlier lines.
  * @param {Story} story
  * @param {Step} step
- * @param {Item|undefined} item
- * @param {string|null} news
  * @param {ViewModel} vm
  */
-function addAction(story, step, item, news, vm) {
-  // Such a cut only keeps a new server on its side of a partition.
-  if (!item && step.events.some(({ kind }) => kind === "LinkCut")) return;
+function addAction(story, step, vm) {
   const at = story.lines.findLastIndex(({ kind }) => kind === "action");
-  const [earlier, state] = [story.lines[at]?.step, vm.stateAt?.(step.position) ?? null];
-  const continues = earlier && (item?.drag?.at(-2) === earlier || finishesDrag(earlier, step));
-  if (continues) story.lines.splice(at, 1);
-  else story.gestureStart = step;
-  const before = continues && vm.stateAt?.((story.gestureStart ?? step).position - 1);
-  const says = (before && state && describeSides(before, state)) || describeAction(step, news, state);
-  if (!step.cause.directive?.startsWith("client ")) story.period++;
-  story.lines.push({ step, kind: "action", says, count: 1, period: story.period });
+  if (story.lines[at]?.step.action?.first === step.action?.first) story.lines.splice(at, 1);
+  if (step.action?.kind !== "request") story.period++;
+  story.lines.push({ step, kind: "action", says: tellAction(step, vm), count: 1, period: story.period });
 }
 
 /**
@@ -130,7 +85,7 @@ function followElections({ latest }, event, step, isListed) {
   const line = latest.get(subject);
   if (!line?.elections) return;
   if (event.kind === "ElectionStarted") {
-    if (isAction(step) || line.elections.last === "won") {
+    if (step.action || line.elections.last === "won") {
       if (line.elections.last === "open") line.elections.last = "lost";
       return void latest.delete(subject);
     }
@@ -198,7 +153,7 @@ export function createLineFinder() {
     const items = story.index.items.slice(count);
     const main = items.find(({ event }) => event);
     const news = main ? describe(main) : null;
-    if (isAction(step)) addAction(story, step, main, news, vm);
+    if (step.action) addAction(story, step, vm);
     else if (main && news) addNews(story, main, news);
     const isListed = Boolean(news) && main?.event?.kind === "ElectionStarted";
     for (const event of step.events) followElections(story, event, step, isListed);
@@ -214,13 +169,7 @@ export function createLineFinder() {
   }
 
   /** @returns {Story} */
-  const begin = () => ({
-    index: beginIndex(vm?.origin ?? null),
-    lines: [],
-    latest: new Map(),
-    period: 0,
-    gestureStart: null,
-  });
+  const begin = () => ({ index: beginIndex(vm?.origin ?? null), lines: [], latest: new Map(), period: 0 });
   const fold = createFold(begin, take);
 
   /** @param {ViewModel} run */

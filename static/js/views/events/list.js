@@ -17,7 +17,7 @@ import { createLineFinder, textOf } from "./lines.js";
 
 /** The number of lines in a page. A long run has only the pages around the playhead in the document. */
 const PAGE = 50;
-const FAULT = /^(crash|pause|cut|isolate|partition) /;
+const FAULTS = ["crash", "pause", "cut"];
 
 /**
  * Return whether the lab has the list. A lesson's step must ask for it.
@@ -110,7 +110,7 @@ export class EventList {
     if (inputs.every((input, at) => input === this.#inputs[at])) return;
     this.#inputs = inputs;
     const actions = lines.filter(({ kind, step }) => kind === "action" && step.position <= vm.position);
-    this.#lastFault = actions.findLast(({ step }) => FAULT.test(step.cause.directive ?? "")) ?? actions.at(-1);
+    this.#lastFault = actions.findLast(({ step }) => FAULTS.includes(step.action?.kind ?? "")) ?? actions.at(-1);
     const draw = (/** @type {Line} */ line) => this.#line(line, vm, current ?? lines[0], line === pressed);
     const hint = isWithheld ? t("Answer the question first.") : t("Nothing has happened yet.");
     render(

@@ -4,7 +4,7 @@
 /** @import { Event, State } from "../../generated/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
 
-import { describeSetting } from "../../raft/setting_sentences.js";
+import { sentenceOf } from "../../raft/narrate.js";
 import { formatDuration } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { figureStart, stepsOfFigure, targetsOf } from "./contents.js";
@@ -63,8 +63,8 @@ export function describePast(id, vm, state) {
 export function describeChangedSettings(vm) {
   const changes = eventsOfStep(vm).flatMap((event) => event.kind === "SettingChanged" ? event : []);
   const omitted = [...NOT_LISTED, ...vm.figure && targetsOf(vm.figure).includes("timing") ? TIMING : []];
-  return [...new Map(changes.map(({ key, value }) => [key, value]))]
-    .flatMap(([key, value]) => omitted.includes(key) ? [] : SWITCHES[key]?.[value] ?? describeSetting(key, value));
+  return [...new Map(changes.map((change) => [change.key, change]))]
+    .flatMap(([key, change]) => omitted.includes(key) ? [] : SWITCHES[key]?.[change.value] ?? sentenceOf(change));
 }
 
 /**

@@ -154,8 +154,6 @@ export function createHeadline(root, send, announce) {
   function stays(vm, news) {
     // A count must agree with the stage at every moment.
     if (!shown || shown.isCount || news.position <= shown.position || news.alarming) return false;
-    // The rest of a gesture is still on its way to the room.
-    if (vm.acting) return true;
     const isByHand = news.position === vm.movedAt;
     const stay_ms = shown.departure ? DEPARTURE_STAY_MS : vm.projector ? PROJECTOR_STAY_MS : STAY_MS;
     return vm.playing && !isByHand && performance.now() < since_ms + stay_ms;
@@ -200,7 +198,7 @@ export function createHeadline(root, send, announce) {
       vm.shown,
       hidesCounts(vm),
     ];
-    if (situation && (vm.acting || now.every((one, i) => one === inputs[i]))) return situation;
+    if (situation && now.every((one, i) => one === inputs[i])) return situation;
     inputs = now;
     const next = describeSituation(vm, state);
     if (situation && isTrouble(situation) !== isTrouble(next) && next.verdict !== "unknown") announce(next.wordings[0]);

@@ -6,13 +6,19 @@
 
 import { committedEntry, committedIn, committedIndex } from "../../raft/committed.js";
 import { leadersOf, MANUAL_FAILOVER } from "../../raft/members.js";
-import { describeEvent, describeTraffic, narrate, sentenceOf } from "../../raft/narrate.js";
+import {
+  describeAction,
+  describeEvent,
+  describeTraffic,
+  isToldAsAction,
+  narrate,
+  sentenceOf,
+} from "../../raft/narrate.js";
 import { list } from "../../words/punctuation.js";
 import { describeFinding, harmOf, isUnsafe } from "../../raft/properties.js";
 import { t } from "../../words/translate.js";
 import { countUpTo, createFold, stepAt } from "../fold.js";
 import { entryAt, lastIndex } from "../logs/model.js";
-import { describeSides } from "../../raft/link_sentences.js";
 import { describeChange } from "../../raft/membership_sentences.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { hidesCounts, isFreePlay, isInventing, usesPlainWords } from "../../state/view_model.js";
@@ -84,19 +90,31 @@ function describeReply(outcome, id) {
 }
 
 /**
+ * Return the sentence of a step's action, unless the name of a repair's variant would say whether it is Raft's rule.
+ * @param {Item["step"]} step
+ * @param {Run} run
+ */
+export function tellAction(step, run) {
+  const isRepair = step.events.some(({ kind }) => kind === "SettingChanged") &&
+    [...run.questions?.values() ?? []].some(({ repair }) => repair?.test);
+  return isRepair ? t("The repair is in effect.") : describeAction(step, run.stateAt?.(step.position));
+}
+
+/**
  * Describe an event, or return null if it is routine after all.
  * @param {Item} item
  * @param {Event} event
  * @param {Run} run
  * @returns {string|null}
  */
-function describe({ step, drag, followsFailure }, event, run) {
+function describe({ step, followsFailure }, event, run) {
   // Without its count, a read would leave the reply to an earlier request on screen.
   if (event.kind === "ReadRegistered" && run.awaitsAnswer) return t("{id} received a read.", { id: event.server });
-  // The name of a repair's variant would say whether it is Raft's rule.
-  if (event.kind === "SettingChanged" && [...run.questions?.values() ?? []].some(({ repair }) => repair?.test)) {
-    return t("The repair is in effect.");
+  // The stage names the rule.
+  if (step.action?.kind === "rule" && isFreePlay(run) && run.stateAt?.(step.position)?.settings.variant.length) {
+    return t("A rule is broken on purpose.");
   }
+  if (isToldAsAction(event, step)) return tellAction(step, run);
   // These events only change a count. A refusal would replace that count, so it is shown only when paused at its step.
   if (["VoteCounted", "MatchAdvanced", "ReadRegistered"].includes(event.kind)) return null;
   if (event.kind === "VoteRefused" && (run.playing || run.position !== step.position)) return null;
@@ -109,11 +127,6 @@ function describe({ step, drag, followsFailure }, event, run) {
   switch (event.kind) {
     case "BecameLeader":
       return hasTerms && !isAppointed ? sentenceOf(event) : t("{id} is now the leader.", { id });
-    case "ServerRestarted":
-      if (previous?.servers[id]?.wiped && state?.servers[id].term === 0) {
-        return t("{id} restarted with an empty disk.", { id });
-      }
-      break;
     case "ElectionStarted":
       if (isAppointed) return null;
       if (!hasTerms) return t("{id} is trying to become the leader.", { id });
@@ -121,12 +134,6 @@ function describe({ step, drag, followsFailure }, event, run) {
         return `${t("Nobody has won term {old}.", { old: event.term - 1 })} ${sentenceOf(event)}`;
       }
       if (step.cause.kind === "timer") return `${t("{id} hasn't heard from a leader.", { id })} ${sentenceOf(event)}`;
-      break;
-    case "SettingChanged":
-      // The stage names the rule.
-      if (event.key === "variant" && state?.settings.variant.length && isFreePlay(run)) {
-        return t("A rule is broken on purpose.");
-      }
       break;
     case "EntriesRejected":
       if (run.playing && hasOpenRequest(state?.servers[event.leader])) return null;
@@ -162,7 +169,7 @@ function describe({ step, drag, followsFailure }, event, run) {
       if (!hasTerms) {
         return t("The cluster now has {n:server|servers}.", { n: event.voters.length + event.learners.length });
       }
-      if (!state || step.cause.directive?.startsWith("force ")) break;
+      if (!state || step.action?.kind === "other") break;
       if (previous?.servers[id].configuration.outgoing_voters.length) {
         const values = { id, ids: list(event.voters) };
         return state.servers[id].configuration.outgoing_voters.length
@@ -218,20 +225,6 @@ function describe({ step, drag, followsFailure }, event, run) {
         return t("{id} accepts the newer term {term} and discards {command}.", values);
       }
       return sentenceOf(event, { indices: nameEntry(lost[0]) });
-    }
-    case "LinkCut":
-    case "LinkHealed": {
-      const before = run.stateAt?.((drag?.[0] ?? step).position - 1);
-      const sides = before && state && describeSides(before, state);
-      if (sides) return sides;
-      if (event.kind === "LinkHealed" && state?.links.every(({ up }) => up)) return t("Every link works again.");
-      // Choosing one direction of a link that is cut heals the other direction.
-      const isOnlyHealed = event.kind === "LinkHealed" &&
-        step.events.filter(({ kind }) => kind === event.kind).length === 1;
-      if (isOnlyHealed && state?.links.some(({ from, to, up }) => from === event.to && to === event.from && !up)) {
-        return t("The link is now cut only from {from} to {to}.", { from: event.to, to: event.from });
-      }
-      break;
     }
     case "ClientRetried": {
       // A client that finds no leader asks again and again. That is news only once a leader takes the request.

@@ -5,14 +5,12 @@
 import { leadersOf, MANUAL_FAILOVER } from "../../raft/members.js";
 import { isLateVote } from "../../raft/narrate.js";
 import { isUnsafe } from "../../raft/properties.js";
-import { continuesDrag, GESTURE_US } from "../../raft/link_sentences.js";
 
 /**
  * @typedef {object} Item
  * @property {Step} step
  * @property {Event|null} event the step's most important event; null stands for a violation
  * @property {boolean} [followsFailure] whether an election follows one that nobody has won
- * @property {Step[]} [drag] the steps of the gesture that changed links, ending with this one
  */
 
 /**
@@ -23,7 +21,6 @@ import { continuesDrag, GESTURE_US } from "../../raft/link_sentences.js";
  * @property {string[]|null} members those of the latest configuration that any server has appended
  * @property {Map<string, number>} terms each server's term
  * @property {Map<string, number>} commits each server's commitIndex
- * @property {Map<string, number>} added the time at which each server was added
  * @property {number} askedTerm the highest term with an election
  * @property {number} wonTerm the highest term with a leader
  * @property {boolean} isLoaded
@@ -74,15 +71,6 @@ const RANKS = new Map(KINDS.map((kind, rank) => [kind, rank]));
 const MAX_ATTEMPTS = 2;
 
 /**
- * Return whether a cut only keeps a new server on its side of a partition.
- * @param {Step} step
- * @param {{to: string}} link
- * @param {Index["added"]} added
- */
-const isJoining = ({ cause, time_us }, { to }, added) =>
-  /^cut S\d-/.test(cause.directive ?? "") && time_us < (added.get(to) ?? -Infinity) + GESTURE_US;
-
-/**
  * Return whether a step restarts a server, or heals several links that all belong to it.
  * @param {Step} step
  * @param {string} id
@@ -99,7 +87,7 @@ function bringsBack({ events }, id) {
  * @param {Step} step
  * @param {Index} index
  */
-function matters(event, step, { items, leaders, attempts, terms, commits, added, wonTerm, isLoaded }) {
+function matters(event, step, { items, leaders, attempts, terms, commits, wonTerm, isLoaded }) {
   /**
    * A candidate that cannot win tries for ever, and would drown what the leader does.
    * @param {string} id
@@ -114,7 +102,8 @@ function matters(event, step, { items, leaders, attempts, terms, commits, added,
     case "MatchAdvanced":
       return !isLoaded && event.match_index > (commits.get(event.server) ?? 0);
     case "LinkCut":
-      return event.sentence !== undefined && !isJoining(step, event, added);
+      // A membership change only cuts links to keep a new server on its side of a partition.
+      return event.sentence !== undefined && step.action?.kind !== "change";
     case "VoteRefused":
       return event.term > wonTerm && !isRepeating(event.candidate);
     case "EntriesRejected":
@@ -158,7 +147,6 @@ export const beginIndex = (origin) => ({
   attempts: new Map(),
   members: null,
   commits: new Map(),
-  added: new Map(),
   terms: new Map(Object.entries(origin?.servers ?? {}).map(([id, { term }]) => [id, term])),
   isLoaded: Boolean(origin?.settings.load),
   namesLeaders: Boolean(origin?.settings.variant?.includes(MANUAL_FAILOVER)),
@@ -170,14 +158,10 @@ export const beginIndex = (origin) => ({
  * @param {Event} event
  * @returns {Item}
  */
-function itemByShortcut({ items, askedTerm, wonTerm }, step, event) {
-  if (event.kind === "ElectionStarted") {
-    return { step, event, followsFailure: askedTerm === event.term - 1 && askedTerm > wonTerm };
-  }
-  if (event.kind !== "LinkCut" && event.kind !== "LinkHealed") return { step, event };
-  const earlier = items.findLast((item) => item.step.cause.kind === "intervention")?.drag;
-  return { step, event, drag: earlier && continuesDrag(earlier, step) ? [...earlier, step] : [step] };
-}
+const itemOf = ({ askedTerm, wonTerm }, step, event) =>
+  event.kind === "ElectionStarted"
+    ? { step, event, followsFailure: askedTerm === event.term - 1 && askedTerm > wonTerm }
+    : { step, event };
 
 /**
  * Report the members' next elections again. Those of a removed server stay unreported, because they never end.
@@ -190,10 +174,9 @@ function forgetAttempts({ attempts, members }) {
 /**
  * Record what decides whether later events matter.
  * @param {Index} index
- * @param {Step} step
  * @param {Event} event
  */
-function remember(index, step, event) {
+function remember(index, event) {
   switch (event.kind) {
     case "ElectionStarted":
     case "PreVoteStarted":
@@ -215,9 +198,6 @@ function remember(index, step, event) {
     case "CommitAdvanced":
       index.commits.set(event.server, event.new);
       break;
-    case "ServerAdded":
-      index.added.set(event.server, step.time_us);
-      break;
     case "TermChanged":
       index.terms.set(event.server, event.new);
   }
@@ -230,16 +210,16 @@ function remember(index, step, event) {
  */
 export function takeStep(index, step) {
   const rank = (/** @type {Event} */ { kind }) => RANKS.get(kind) ?? 0;
-  if (step.cause.kind === "intervention" && !step.cause.directive?.startsWith("client")) forgetAttempts(index);
+  if (step.cause.kind === "intervention" && step.action?.kind !== "request") forgetAttempts(index);
   const [event] = step.events.filter((one) => matters(one, step, index)).sort((one, two) => rank(one) - rank(two));
-  if (event) index.items.push(itemByShortcut(index, step, event));
+  if (event) index.items.push(itemOf(index, step, event));
   // That a named leader lacks votes is the rule that was changed, and not its consequence.
   const isExpected = index.namesLeaders && event?.kind === "BecameLeader" &&
     step.delta.violations?.every((each) =>
       ["configuration", "election_safety"].includes(each.property) && !isUnsafe(each)
     );
   if (step.delta.violations?.length && !isExpected) index.items.push({ step, event: null });
-  for (const one of step.events) remember(index, step, one);
+  for (const one of step.events) remember(index, one);
   const load = step.delta.settings?.load;
   if (load !== undefined) index.isLoaded = Boolean(load);
   const variant = step.delta.settings?.variant;

@@ -2,7 +2,8 @@
 
 /** @import { State } from "../../generated/state.js" */
 
-import { isRunning, isWorking, leaderToAsk } from "../../raft/members.js";
+import { isRunning, leaderToAsk } from "../../raft/members.js";
+import { statusOf } from "../../raft/status.js";
 import { t } from "../../words/translate.js";
 
 /**
@@ -16,7 +17,7 @@ export function describePrompt(state) {
     return servers.some(({ up }) => up) ? t("Click a paused server to resume it.") : t("Click a server to restart it.");
   }
   const isBusy = messages.some(({ deliver_at_us }) => deliver_at_us !== null) ||
-    servers.some((server) => isWorking(server) && server.writes.length > 0);
+    statusOf(state).working.some((id) => state.servers[id].writes.length > 0);
   if (isBusy || settings.timers === "auto") return null;
   if (messages.length > 0) return t("Click a message to deliver it.");
   if (!leaderToAsk(state)) return t("To start an election, click a server and time it out.");

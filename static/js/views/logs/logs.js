@@ -1,5 +1,6 @@
 // The log matrix: one row per server and one column per index. Only the visible cells are rendered.
 
+import { statusOf } from "../../raft/status.js";
 import { shortcutsEnabled } from "../../page/shell.js";
 import { committedIn } from "../../raft/committed.js";
 import { changeMarker } from "../../state/unchanged.js";
@@ -15,7 +16,6 @@ import { createTrace } from "./trace.js";
 import { markTargets, pointedEntries } from "../pointing.js";
 import { bandOf, bandWordings, committedEnd, createBandHead, firstDoubleCommit, rowBand } from "./band.js";
 import { createBar } from "./bar.js";
-import { createBrokenEntries } from "./broken.js";
 import { createMap } from "./map.js";
 import { columnsOf, committedAt, entryAt, firstIndex, isCommitted, lastIndex } from "./model.js";
 import { carried, hoveredServer, incoming, moveBy, preview, progressShown } from "./places.js";
@@ -118,7 +118,6 @@ class LogMatrix {
   #tail = mount(button([t("Newest entries"), icon("chevr")], null, { look: "sm tailb", hidden: true }));
   #empty = el("p", { class: "mx-empty faint", hidden: true });
   #window = new LogWindow(this.#wrap);
-  #findBroken = createBrokenEntries();
   #map = createMap((index) => this.#center(index));
   #bar = createBar({ resize: (size) => this.#resize(size), goTo: (index) => this.#goTo(index) });
 
@@ -473,12 +472,10 @@ class LogMatrix {
     const ahead = vm.position - this.#shown.position;
     const animates = vm.branch === this.#shown.branch && ahead > 0 && ahead <= MAX_ANIMATED_STEPS;
     const active = document.activeElement === this.#matrix ? this.#active : null;
-    const { asked, leader } = this.#columns;
     // The trace of a lost write replaces the marks and notes that would also point at the healthy servers.
     const hasTrace = currentTrace(vm)?.isLost;
-    const found = this.#findBroken(vm, state, asked || hasTrace ? null : leader, this.#window.built);
-    const isBroken = !isAsking(vm) && violationsOfStep(vm).length > 0;
-    const broken = isBroken ? found : null;
+    const [{ asked }, isBroken] = [this.#columns, !isAsking(vm) && violationsOfStep(vm).length > 0];
+    const lost = isBroken ? statusOf(state).lost_entries : {};
     // The band ends where a log differs from the committed one, which is what a pick among entries may ask for.
     const isHidden = vm.verbs || (hidesAnswer(vm) && vm.question?.picks === "entries");
     const committed = isHidden ? null : bandOf(state);
@@ -501,7 +498,7 @@ class LogMatrix {
     const rows = servers.map((id, order) => ({
       ...this.#rowProps(vm, state, { id, order, animates, active }),
       ...shared,
-      broken: broken?.get(id),
+      broken: lost[id] && (asked || hasTrace) ? { ...lost[id], doomed: [] } : lost[id],
       band: committed &&
         (isHarmOver
           ? { end: committedEnd(vm, state, state.servers[id]), differsFrom: null }

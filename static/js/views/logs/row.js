@@ -60,7 +60,7 @@ const SNAPSHOT_FRAME_PX = 8;
  * @property {number} [commitBefore] the server's commitIndex when the step of a figure began
  * @property {boolean} isPaused
  * @property {number} repeats the number of repeated requests so far
- * @property {import("./broken.js").Broken} [broken] the committed entries that are being overwritten or have been
+ * @property {import("../../generated/state.js").LostEntries} [broken] the committed entries that are being overwritten or have been
  */
 
 /**
@@ -249,11 +249,9 @@ function updateCells(node, cells, props, shown) {
     const cell = cellAt(server, leaderToCompare(props, index), index, props.filledTo);
     if (!cell) continue;
     let { look } = cell;
-    const broken = props.broken?.doomed.includes(index)
-      ? "doomed"
-      : props.broken?.overwritten.includes(index)
-      ? "overwritten"
-      : null;
+    const broken = /** @type {const} */ (["doomed", "overwritten"]).find((kind) =>
+      props.broken?.[kind].some(([first, last]) => first <= index && index <= last)
+    );
     const outdated = !broken && isOutdated(props, index);
     const caption = captionOf(props.state, server, cell.entry);
     if (broken) look += ` ${broken}`;

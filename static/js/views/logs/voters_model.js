@@ -7,9 +7,8 @@
 
 import { committedIn } from "../../raft/committed.js";
 import { changeInProgress, hasOneMajority, informedOf, MANUAL_FAILOVER } from "../../raft/members.js";
-import { reachOf } from "../../raft/partitions.js";
 import { election, holding } from "../../raft/quorum.js";
-import { isRemoved } from "../../raft/status.js";
+import { isRemoved, statusOf } from "../../raft/status.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { hidesAnswer, hidesCounts, isAsking, usesPlainWords } from "../../state/view_model.js";
 import { list } from "../../words/punctuation.js";
@@ -197,15 +196,9 @@ const headingOf = ({ kind, asker: id, index }, hasRival) =>
  * @param {State} state
  */
 function describeObstacle(id, state) {
-  const { role, quorums } = state.servers[id];
-  if (role === "follower" || (role !== "leader" && isRemoved(state, id))) return [];
-  const reach = reachOf(state, id).filter((other) => state.servers[other].up);
-  const missing = quorums.flatMap(({ voters, needed }) => {
-    const absent = voters.filter((voter) => !reach.includes(voter));
-    return voters.length - absent.length < needed ? absent.filter((voter) => state.servers[voter]?.up) : [];
-  });
-  if (missing.length === 0) return [];
-  const values = { id, ids: list([...new Set(missing)].sort()) };
+  const missing = statusOf(state).unreached[id];
+  if (!missing) return [];
+  const values = { id, ids: list(missing) };
   const isHeard = state.links.some(({ from, to, up }) => up && from === id && missing.includes(to));
   return [isHeard ? t("{id} isn't getting replies from {ids}.", values) : t("{id} can't reach {ids}.", values)];
 }

@@ -2,7 +2,7 @@
 
 /** @import { Quorum, State } from "../../generated/state.js" */
 
-import { runningGroupsOf } from "../../raft/links.js";
+import { workingGroupsOf } from "../../raft/links.js";
 import { quorumsOfSide } from "../../raft/partitions.js";
 import { quorumsOf } from "../../raft/quorum.js";
 
@@ -32,7 +32,7 @@ export function competingQuorums(state) {
  * @returns {{quorums: Quorum[][], places: [string, Place][], sides: string[][]}} `sides` is empty without a partition
  */
 export function realGroups(state) {
-  const running = runningGroupsOf(state).map((side) => side.sort());
+  const running = workingGroupsOf(state).map((side) => side.sort());
   const sides = running.length < 2 ? [] : running.sort((one, two) => two.length - one.length).slice(0, 2).sort();
   const quorums = sides.length > 0 ? sides.map((side) => quorumsOfSide(state, side)) : competingQuorums(state);
   /**
@@ -40,7 +40,7 @@ export function realGroups(state) {
    * @returns {Place}
    */
   function placeOf(id) {
-    if (sides.length === 0) return state.servers[id]?.up ? "both" : "out";
+    if (sides.length === 0) return running[0]?.includes(id) ? "both" : "out";
     return sides[0].includes(id) ? "first" : sides[1].includes(id) ? "second" : "out";
   }
   return { quorums, places: [...arrange(quorums).keys()].map((id) => [id, placeOf(id)]), sides };

@@ -1,6 +1,6 @@
 // The corner of the stage that describes the cluster: its settings, the rules that are changed, "Undo" and "Heal all".
 
-/** @import { State } from "../../generated/state.js" */
+/** @import { State, Step } from "../../generated/state.js" */
 /** @import { Send, ViewModel } from "../../types/view.js" */
 
 import { canSend } from "../../input/gestures.js";
@@ -8,12 +8,13 @@ import { button } from "../../page/buttons.js";
 import { classes, html, icon, mount, render } from "../../page/html.js";
 import { anythingToHeal } from "../../raft/links.js";
 import { MANUAL_FAILOVER } from "../../raft/members.js";
-import { describeMove } from "../../raft/move_sentences.js";
 import { knownVariant, rulebook } from "../../raft/rulebook.js";
 import { t } from "../../words/translate.js";
 import { isAsking } from "../../state/view_model.js";
 import { isStepFigure } from "../figure/contents.js";
 import { describeChangedSettings, describeTiming } from "../figure/earlier.js";
+import { createFold } from "../fold.js";
+import { tellAction } from "../headline/news.js";
 import { isBeginner } from "./tags.js";
 
 /** @param {string} name */
@@ -93,24 +94,40 @@ const figureFacts = (vm, state) => [
   ...describeTiming(vm, state),
 ];
 
+/** The kinds of action that disturb no lesson, or that are changed back where they were made. */
+const HARMLESS = ["request", "delivery", "heartbeat", "setting", "rule"];
+
+/**
+ * Return the last step of the action that the stage offers to undo: the user's own, and in a lesson only after a fault.
+ * @param {ViewModel} vm
+ * @param {Step[]} actions the branch's steps that belong to an action
+ */
+function findUndoable({ lesson, actedAt, began = [] }, actions) {
+  const last = actions.at(-1);
+  if (last?.cause.who !== "learner") return undefined;
+  const fault = lesson && actions.findLast(({ action }) => !HARMLESS.includes(action?.kind ?? ""));
+  return !lesson || (fault && fault.position > Math.max(actedAt ?? 0, began.at(-1) ?? 0)) ? last : undefined;
+}
+
 /**
  * The buttons keep their places while idle, so that the first cut does not move the servers.
  * @param {ViewModel} vm
  * @param {State} state
+ * @param {Step|undefined} undoable
  * @param {Send} send
  */
-const mendButtons = (vm, state, send) => [
+const mendButtons = (vm, state, undoable, send) => [
   button(t("Heal all"), () => send({ type: "directive", text: "heal" }), {
     look: classes("sm heal", !anythingToHeal(state) && "idle"),
     icon: "heal",
     hidden: isBeginner(vm) || !canSend(vm, "heal"),
   }),
   button(html`<span>${t("Undo")}</span>`, () => send({ type: "undo" }), {
-    look: classes("sm undo", !vm.undoable && "idle"),
+    look: classes("sm undo", !undoable && "idle"),
     icon: "restart",
     hidden: vm.role !== "control" || vm.projector === true,
     "aria-label": t("Undo"),
-    title: vm.undoable ? t("Undo: {script}", { script: describeMove(vm.undoable, vm.state) }) : null,
+    title: undoable ? t("Undo: {script}", { script: tellAction(undoable, vm) }) : null,
   }),
 ];
 
@@ -121,6 +138,7 @@ const mendButtons = (vm, state, send) => [
 export function createHeader(send, redraw) {
   const node = mount(html`<div class="stage-h" data-keep-clear></div>`);
   let hasRequestedTitles = false;
+  const actions = createFold(() => /** @type {Step[]} */ ([]), (found, step) => step.action && found.push(step));
   return {
     node,
     /**
@@ -142,7 +160,7 @@ export function createHeader(send, redraw) {
           html`<li title="${means}">${text}</li>`
         )}</ul>
         <ul class="rulechips" ?hidden="${chips.length === 0}">${chips}</ul>
-        <div class="mend">${mendButtons(vm, state, send)}</div>
+        <div class="mend">${mendButtons(vm, state, findUndoable(vm, actions.sync(vm.branch, vm.steps)), send)}</div>
       `;
       render(content, node);
     },

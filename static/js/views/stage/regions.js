@@ -1,15 +1,14 @@
 // The sides of a partition. Each has a caption that says whether it has a majority, and all but the largest have an outline.
 
-/** @import { State } from "../../generated/state.js" */
+/** @import { Side, State } from "../../generated/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
 /** @import { Box } from "./geometry.js" */
 /** @import { Ring } from "./layout.js" */
 
 import { setAttribute, svg } from "../../page/elements.js";
 import { groupsOf } from "../../raft/links.js";
-import { informedOf, MANUAL_FAILOVER, rivalConfigurations } from "../../raft/members.js";
-import { countVoters, reachOf } from "../../raft/partitions.js";
-import { isRemoved } from "../../raft/status.js";
+import { MANUAL_FAILOVER } from "../../raft/members.js";
+import { statusOf } from "../../raft/status.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { hidesCounts } from "../../state/view_model.js";
 import { t, tc } from "../../words/translate.js";
@@ -27,59 +26,44 @@ import { describeCounts } from "./tags.js";
  */
 
 /**
- * Return the caption of a side while the servers disagree about the membership, or null if its own servers do. It names
- * the server whose configuration it counts with.
- * @param {string[]} side
- * @param {{holders: string[]}[]} rivals
- * @param {State} state
+ * Return the wordings of a side's verdict. While the servers disagree about the membership, they name the server whose
+ * configuration counts.
+ * @param {Side} side
  */
-function describeRivalSide(side, rivals, state) {
-  if (rivals.filter(({ holders }) => holders.some((id) => side.includes(id))).length !== 1) return null;
-  const id = informedOf(state, side);
-  const { counts, isEnough } = countVoters(state, reachOf(state, id));
-  const count = describeCounts(counts);
-  const own = counts.length > 1 ? [] : [t("{present} of its {voters} voters", counts[0])];
-  const isMajority = counts.every(({ present, voters }) => 2 * present > voters);
-  const verdict = !isEnough
-    ? [t("No majority for {id}", { id }), t("{id}'s side", { id })]
-    : isMajority
-    ? [t("Majority for {id}", { id }), t("{id}'s side", { id })]
-    : [t("Enough for {id}", { id }), t("{id}'s side", { id })];
-  return { look: isEnough ? "majority" : "minority", lines: [verdict, [...own, count]] };
+function describeVerdict({ verdict, informed: id }) {
+  if (id) {
+    const whose = t("{id}'s side", { id });
+    if (verdict === "majority") return [t("Majority for {id}", { id }), whose];
+    return [verdict === "enough" ? t("Enough for {id}", { id }) : t("No majority for {id}", { id }), whose];
+  }
+  if (verdict === "majority") return [t("Majority side"), t("Majority")];
+  if (verdict === "enough") return [t("Enough by this rule"), tc("region", "Enough")];
+  return [verdict === "not_enough" ? t("Not enough") : t("No majority")];
 }
 
 /**
- * @param {string[]} side
+ * Return a side's caption. One that a gesture only previews has no verdict yet.
+ * @param {string[]} ids
  * @param {boolean} isMain
  * @param {ViewModel} vm
  * @param {State} state
  */
-function describeSide(side, isMain, vm, state) {
-  const neutral = { look: "minority", lines: isMain ? [] : [[tc("region", "Cut off")]] };
-  if (hidesCounts(vm) || side.some((id) => isUnknown(state.servers[id], "quorum"))) return neutral;
-  if (side.every((id) => isRemoved(state, id) && state.servers[id].role !== "leader")) return neutral;
-  const rivals = rivalConfigurations(state);
-  if (rivals.length > 0) return describeRivalSide(side, rivals, state) ?? neutral;
-  const { counts, isEnough } = countVoters(state, side);
-  // Servers do not forward messages, so a side with cuts inside may have enough voters and still no server that reaches them.
-  if (isEnough && !side.some((id) => countVoters(state, reachOf(state, id)).isEnough)) return neutral;
+export function describeSide(ids, isMain, vm, state) {
+  const side = statusOf(state).sides.find(({ servers }) => `${servers}` === `${ids.toSorted()}`);
+  if (!side?.verdict || hidesCounts(vm) || ids.some((id) => isUnknown(state.servers[id], "quorum"))) {
+    return { look: "minority", lines: isMain ? [] : [[tc("region", "Cut off")]] };
+  }
+  const { verdict, counts, informed } = side;
   const share = describeCounts(counts);
-  const isNamed = state.settings.variant.includes(MANUAL_FAILOVER);
   const count = counts.length > 1
-    ? share
-    : isNamed
-    ? t("{share} servers", { share })
-    : t("{count} voters", { count: share });
-  // A changed rule may be satisfied with less than a majority.
-  const isMajority = counts.every(({ present, voters }) => 2 * present > voters);
-  const enough = isMajority ? [t("Majority side"), t("Majority")] : [t("Enough by this rule"), tc("region", "Enough")];
-  return {
-    look: isEnough ? "majority" : "minority",
-    lines: [
-      isEnough ? enough : [isMajority && state.settings.variant.length > 0 ? t("Not enough") : t("No majority")],
-      [count],
-    ],
-  };
+    ? [share]
+    : informed
+    ? [t("{present} of its {voters} voters", { ...counts[0] }), share]
+    : state.settings.variant.includes(MANUAL_FAILOVER)
+    ? [t("{share} servers", { share })]
+    : [t("{count} voters", { count: share })];
+  const look = verdict === "majority" || verdict === "enough" ? "majority" : "minority";
+  return { look, lines: [describeVerdict(side), count] };
 }
 
 /**

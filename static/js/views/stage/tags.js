@@ -7,9 +7,9 @@
 /** @import { Meter } from "./meter.js" */
 /** @import { Audience, Size } from "./sizes.js" */
 
-import { hasOneMajority, isWorking, leadersOf, MANUAL_FAILOVER, membersOf } from "../../raft/members.js";
+import { hasOneMajority, leadersOf, MANUAL_FAILOVER, membersOf } from "../../raft/members.js";
 import { windowIs } from "../../page/window.js";
-import { isRemoved, shortReach } from "../../raft/status.js";
+import { isRemoved, isWorking, shortReach } from "../../raft/status.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { ROLE_LABELS } from "../../raft/roles.js";
 import { hidesCounts, isAsking, isInventing, usesPlainWords } from "../../state/view_model.js";
@@ -474,7 +474,7 @@ export function tagOf(id, vm, state, hasTable = false) {
   const commit = hasTable ? [] : commitLine(server, vm);
   const isOut = !isBeginner(vm) && !isUnknown(server, "members") && isShownAsRemoved(id, vm, state);
   if (isOut && server.role !== "leader") {
-    const status = isWorking(server) && server.role !== "follower"
+    const status = isWorking(state, id) && server.role !== "follower"
       ? line("fault", t("still asking for votes"))
       : line("note", !server.up ? t("down") : server.paused ? t("paused") : t("still running"));
     const lines = isBare ? [] : [...commit, ...culprit, ...status, ...name];

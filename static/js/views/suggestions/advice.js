@@ -3,7 +3,8 @@
 /** @import { State } from "../../generated/state.js" */
 
 import { groupsOf } from "../../raft/links.js";
-import { changeInProgress, isRunning, leaderOf, leadersOf, membershipStatus } from "../../raft/members.js";
+import { changeInProgress, leaderOf, leadersOf, membershipStatus } from "../../raft/members.js";
+import { quorumsOf } from "../../raft/quorum.js";
 import { statusOf } from "../../raft/status.js";
 import { isStalled } from "../../state/diagnosis.js";
 import { t } from "../../words/translate.js";
@@ -60,9 +61,8 @@ function prerequisiteOf(id, state, isBegun) {
   if (!["stale", "crash"].includes(id)) return null;
   if (!leaderOf(state)) return t("Try: play until there is a leader.");
   // The other servers must be able to elect a successor.
-  const voters = Object.keys(state.servers).filter((one) => membershipStatus(state, one) === "voter");
-  const ready = voters.filter((one) => isRunning(state.servers[one]) && availability?.group.includes(one));
-  if (ready.length - 1 > voters.length / 2) return null;
+  const [{ voters = [], needed = 0 } = {}] = quorumsOf(state);
+  if (voters.filter((one) => availability?.group.includes(one)).length > needed) return null;
   if (voters.length < SERVERS_NEEDED[id]) return t("Try: add servers until there are three.");
   return t("Try: bring back the servers that are down or cut off.");
 }

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import Annotated, Final
 
 from fastapi import APIRouter, Request
@@ -47,7 +48,10 @@ def setups_router(context: LabContext) -> APIRouter:
 def judge_script(script: str) -> Stability | None:
     """Judge the cluster with which a script starts. Return None for an invalid script, which starting it explains."""
     try:
-        return judge_stability(Session(parse(script).scenario).timeline.start)
+        scenario = parse(script).scenario
+        # Logs don't matter here, and long ones take a while to build.
+        starts = tuple(replace(each, log=(), commit=0, snapshot=(0, 0)) for each in scenario.starts)
+        return judge_stability(Session(replace(scenario, starts=starts)).timeline.start)
     except ValueError:
         return None
 

@@ -121,12 +121,17 @@ def explain_catching_up(history: History, event: CommitAdvanced) -> WhyAnswer | 
     if flight is None or commit is None or commit[1] == position:
         return None
     leader, entry = flight.message.source, name_entry(node.log, index)
-    returned = find_return(history, node.id, leader, commit[1])
-    if not returned:
+    if not (returned := find_return(history, node.id, leader, commit[1])):
         return None
+    question = Questions.learned_commit(server=node.name, entry=entry)
     committed = moment_at(history, commit[1], Moments.committed(leader=server_name(commit[0]), entry=entry), commit[0])
+    crashed = history.find_last_crash(node.id)
+    if crashed > commit[1] and history.node(node.id, crashed - 1).commit_index >= index:
+        moments = [committed, action_at(history, crashed, node.id)]
+        return WhyAnswer(question, Answers.commit_index_lost(node.name), moments)
+    obstacles = find_obstacles(history, leader, node.id, commit[1], returned[0].position, by_timers=False)
     says = Answers.commit_announced(leader=server_name(leader), server=node.name)
-    return WhyAnswer(Questions.learned_commit(server=node.name, entry=entry), says, [committed, *returned])
+    return WhyAnswer(question, says, [*obstacles, committed, *returned]) if obstacles else None
 
 
 def explain_late_commit(history: History, event: CommitAdvanced) -> WhyAnswer | None:

@@ -157,7 +157,10 @@ def _explain_retries(history: History, operation: Operation, last: int) -> WhyAn
         for server, time_us in reversed(waited_us.items())
     ]
     time = format_time(world.time_us - operation.invoked_at_us)
-    answered = moment_at(history, last, Events.answered(client=client, server=server_name(operation.server)))
+    if rest_us := world.time_us - operation.invoked_at_us - waited_us.total():
+        parts.append(Waits.last_attempt(format_time(rest_us)))
+    ends = (each for each in history.step(last).events if isinstance(each, ClientCompleted) and each.client == client)
+    answered = moment_at(history, last, tell(next(ends)) or Answers.unknown(), operation.server)
     moments = [moment for found in causes.values() for moment in found] or [find_origin(history, operation)]
     question = Questions.slow(request=name_request(operation.command), time=time)
     return WhyAnswer(question, join_sentences(parts), [*moments, answered], operation)

@@ -254,6 +254,7 @@ class Waits(Texts):
     backoff_ended = Text("No server had accepted the request, so {client} paused and then tried again.")
     waited_for = Text("{client} waited {time} for {server} without getting a result.")
     searched = Text("{client} spent {time} looking for a leader.")
+    last_attempt = Text("The last attempt took {time}.")
     waited_for_own_term = Text("{server} first had to commit an entry from its own term to learn its commit index.")
     waited_for_server = Text("{server} was paused or waiting for its disk when the request arrived.")
 

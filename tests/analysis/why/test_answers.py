@@ -320,7 +320,7 @@ def test_a_count_of_confirmations_is_explained_by_its_read():
 
 def test_a_follower_that_is_back_is_asked_why_it_learns_of_a_commit_only_now():
     session = play(f"{LED}; crash S3; {WRITE}; restart S3; run until S3.commit = 2")
-    assert summarize(ask(session, session.main.last_position)) == ("commit_announced", "restart S3")
+    assert summarize(ask(session, session.main.last_position)) == ("commit_announced", "crash S3; restart S3")
 
 
 @pytest.mark.parametrize(

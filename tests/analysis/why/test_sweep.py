@@ -24,6 +24,7 @@ OWN_EFFECTS = {
     "questions.read": ("client c2 get y read=local",),
     "questions.quick_read": ("client c2 get y read=local",),
     "questions.unknown_commit": ("crash S4",),
+    "questions.learned_commit": ("crash S4",),
     "questions.commit_index_fell": ("crash S4",),
     "questions.compacted": ("snapshot S3",),
 }

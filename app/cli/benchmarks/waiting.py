@@ -31,13 +31,13 @@ async def measure_waiting() -> None:
         harm = learner.room.session.checks(learner.room.branch).findings[-1].position
         print(f"{count} servers, load={load}, {learner.room.branch.last_position:,} events")
 
-        began = perf_counter()
+        began = process_time()
         await learner.ask(type="sweep", action=cut)
-        print(f"  first bands after {perf_counter() - began:.2f} s")
+        print(f"  the first bands take {process_time() - began:.2f} s of processor time")
         print(f"  an abandoned explanation uses {1_000 * await _abandon(learner, harm):.0f} ms more")
         for kind, position in (("explain", harm), ("diagnose", cut)):
-            began, slowest_s = perf_counter(), await _step_during(learner, type=kind, position=position)
-            print(f"  `{kind}` takes {perf_counter() - began:.1f} s, and a step at most {1_000 * slowest_s:.0f} ms")
+            began, slowest_s = process_time(), await _step_during(learner, type=kind, position=position)
+            print(f"  `{kind}` takes {process_time() - began:.1f} s, and a step at most {1_000 * slowest_s:.0f} ms")
 
 
 async def _abandon(learner: Learner, position: int) -> float:

@@ -20,7 +20,7 @@ from raft_core.analysis.why.dropped import list_dropped
 from raft_core.phrase import Phrase
 from raft_core.settings import CLIENT_TIMEOUT_US
 from raft_core.sim import intervention as actions
-from raft_core.sim.timeline import Recorded
+from raft_core.sim.timeline import KEEP_EVERY, Recorded
 
 WITHOUT_TIMERS: Final = (
     actions.Crash,
@@ -139,7 +139,7 @@ class Sweep:
 
     def _fill_rows(self) -> Work[None]:
         own, *others = self.rows
-        position = self._find_fork_position()
+        position = yield from self._find_fork_position()
         yield from self._run.session.prepare_fork(self._run.branch, position)
         later = [each for each in self._records if each.position > position]
         yield from self._plan(own, MovedRun(self._run, position, later))
@@ -150,12 +150,21 @@ class Sweep:
         for _ in zip_longest(*rows):
             yield
 
-    def _find_fork_position(self) -> int:
+    def _find_fork_position(self) -> Work[int]:
         """Return the last position before the range that is not inside a `settle`."""
-        run, positions = self._run, range(1, self.gesture[0].position)
-        position = bisect_left(positions, self._start_us, key=lambda each: run.world(each).time_us)
+        run, last = self._run, self.gesture[0].position - 1
+        # These worlds are cached.
+        kept = range(KEEP_EVERY, last + 1, KEEP_EVERY)
+        world = run.world(KEEP_EVERY * bisect_left(kept, self._start_us, key=lambda each: run.world(each).time_us))
+        position = world.position
+        while position < last:
+            world, _ = run.session.timeline.successor(run.branch, world)
+            if world.time_us >= self._start_us:
+                break
+            position += 1
         while position and run.step(position + 1).is_settling:
             position -= 1
+            yield
         return position
 
     def _plan_raft(self, row: BandRow, position: int) -> Work[None]:

@@ -64,7 +64,7 @@ from app.lab.live.timing import keep_moved_run, moved_run_frame, timing_frame
 from app.lab.live.viewer import Viewer
 from app.lab.saving.records import BranchNamed
 from app.learning.explain.causes import subject_of
-from app.learning.explain.why import explain
+from app.learning.explain.why import explain, list_chain
 from app.learning.lessons.acts import is_no_op
 from app.learning.lessons.designing import WHO
 from app.learning.lessons.lab_moves import LAB_MOVES
@@ -446,13 +446,15 @@ async def explain_step(room: Room, viewer: Viewer, frame: Explain) -> ServerFram
     """Explain a step in the viewer's language."""
     branch = room.broadcast.stream(frame.branch).branch
     check_position(branch, max(frame.position, frame.now))
-    wrong_answers = room.broadcast.stream(branch.id).status.at(frame.position).wrong_answers
-    why = explain(room.session, branch, frame.position, frame.server, frame.request, viewer.words, wrong_answers)
-    if is_withheld(room, branch, max(frame.position, frame.now)):
-        deciders = await name_deciders(room, branch, subject_of(frame))
-        return why.model_copy(update={"is_withheld": True, "deciders": deciders or None})
-    answers = await describe_answers(room, branch, subject_of(frame), viewer.words)
-    return why.model_copy(update={"answers": answers or None})
+    position, subject, words = frame.position, subject_of(frame), viewer.words
+    if is_withheld(room, branch, max(position, frame.now)):
+        found: dict[str, object] = {"is_withheld": True, "deciders": await name_deciders(room, branch, subject) or None}
+    else:
+        found = {"answers": await describe_answers(room, branch, subject, words) or None}
+    chain = await room.answers.get((branch.id, position), list_chain(room.session, branch, position), "chain")
+    wrong_answers = room.broadcast.stream(branch.id).status.at(position).wrong_answers
+    why = explain(room.session, branch, position, frame.server, frame.request, words, wrong_answers, chain)
+    return why.model_copy(update=found)
 
 
 async def what_if(

@@ -16,6 +16,7 @@ from app.learning.explain.deciding import Reason, reason
 from app.learning.explain.rulebook import source_words
 from app.learning.explain.sentences import Steps, about, cause_sentence, client_note, headline
 from raft_core.analysis.facts.action_sentences import describe_action_at
+from raft_core.analysis.reruns.work import Work, finish
 from raft_core.analysis.status.model import WrongAnswer
 from raft_core.descriptions.texts import Events
 from raft_core.descriptions.values import opening
@@ -88,14 +89,17 @@ def explain(
     request: int,
     t: Words = ENGLISH,
     wrong_answers: Sequence[WrongAnswer] = (),
+    chain: Sequence[Step] = (),
 ) -> Why:
-    """Build the Why frame for a position, optionally for a single server."""
+    """Build the Why frame for a position, optionally for a single server. `chain` is the result of `list_chain`."""
+    chain = chain or finish(list_chain(session, branch, position))
     world = session.timeline.world(branch, position)
     step = session.timeline.step(branch, position)
     number = _number(world, server) if server is not None else None
     action = describe_action_at(session.timeline, branch, position)
     told = account(world, step, number, session.timeline.explain(branch, position), t, wrong_answers, action)
     checks = check_requests(world, number) if number is not None else {}
+    names = ClientWords(t, world)
     return Why(
         request=request,
         branch=branch.id,
@@ -106,7 +110,7 @@ def explain(
         text=told.text,
         source=told.source,
         verdicts=told.verdicts,
-        chain=_chain(session, branch, step, ClientWords(t, world)),
+        chain=[_describe_link(each, names) for each in chain],
         played=_played(session, branch, step, number, t),
         arrivals=[Arrival(message=message, verdict=verdict_document(check, t)) for message, check in checks.items()],
     )
@@ -323,15 +327,20 @@ def _timer(world: World, server: Server) -> Phrase:
     return (Reasons.heartbeat_due if leads else Reasons.election_due)(seconds)
 
 
-def _chain(session: Session, branch: Branch, step: Step | None, t: Words) -> list[ChainLink]:
-    """Return the chain of causes that ends with this step, oldest first."""
-    links: list[ChainLink] = []
-    while step is not None and len(links) < MAX_CHAIN_LENGTH:
-        kind = CAUSE_KINDS[step.cause.kind]
-        links.append(ChainLink(position=step.position, time_us=step.time_us, kind=kind, says=t(headline(step))))
-        before = led_by(step)
-        step = session.timeline.step(branch, before) if before is not None else None
-    return links[::-1]
+def list_chain(session: Session, branch: Branch, position: int) -> Work[list[Step]]:
+    """Return the chain of causes that ends with the step at a position, oldest first."""
+    steps: list[Step] = []
+    step = session.timeline.step(branch, position)
+    while step is not None and len(steps) < MAX_CHAIN_LENGTH:
+        steps.append(step)
+        yield
+        step = session.timeline.step(branch, led_by(step) or 0)
+    return steps[::-1]
+
+
+def _describe_link(step: Step, t: Words) -> ChainLink:
+    kind = CAUSE_KINDS[step.cause.kind]
+    return ChainLink(position=step.position, time_us=step.time_us, kind=kind, says=t(headline(step)))
 
 
 def led_by(step: Step) -> int | None:

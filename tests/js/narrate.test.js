@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { describe } from "../../static/js/raft/describe.js";
 import { narrate } from "../../static/js/raft/narrate.js";
 import { setPhrases } from "../../static/js/raft/phrases.js";
-import { electionStory, initialState } from "./fixtures/cluster_story.js";
+import { electionStory } from "./fixtures/cluster_story.js";
 import { SENTENCES, withSentence } from "./fixtures/event_sentences.js";
 
 /** @import { Cause, Event, Step } from "../../static/js/generated/state.js" */

@@ -63,6 +63,11 @@ class RunAction:
         return self.records[-1].position
 
     @property
+    def script(self) -> str:
+        """Its lines as Raft script."""
+        return "; ".join(each.directive for each in self.records)
+
+    @property
     def kind(self) -> ActionKind:
         """The kind of its first line."""
         line = self.records[0].intervention
@@ -135,6 +140,9 @@ def _continues(timeline: Timeline, branch: Branch, earlier: Sequence[Recorded], 
     links = [each.intervention for each in earlier if isinstance(each.intervention, (CutLink, HealLink))]
     if any(direction in each.directions for each in links for direction in line.directions):
         return False
+    if any(each.one_way for each in (*links, line)):
+        # To turn a one-way cut around, one direction is cut and the other is healed.
+        return isinstance(line, HealLink) and all({e.source, e.target} == {line.source, line.target} for e in links)
     # Healing one side of a partition can involve any links. All other gestures change the links of one server.
     shared = {line.source, line.target}.intersection(*[(each.source, each.target) for each in links])
     return isinstance(first, HealLink) or bool(shared)

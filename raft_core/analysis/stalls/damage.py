@@ -26,21 +26,31 @@ def describe_harm(world: World, before: Checks, after: Checks, leader: Node) -> 
     already = find_losses(world, before) if missing else ()
     if lost := [write for write in missing if write not in already]:
         return _describe_loss(lost)
+    if not _is_commit_held(world, before):
+        # Every cure then elects a leader without that entry, which is not the cure's fault.
+        return None
     new = (finding for finding in after.findings[len(before.findings) :] if finding.property != "liveness")
     return next((Cures.breaks(finding.says) for finding in new), None)
 
 
 def describe_risk(world: World, checks: Checks) -> Phrase | None:
     """Warn of a server that could be elected without a committed entry. One trial may be lucky, and elect another."""
-    last = checks.committed_index
-    if any(finding.property == "leader_completeness" for finding in checks.findings):
+    if any(each.property == "leader_completeness" for each in checks.findings) or not _is_commit_held(world, checks):
         return None
     for server in world.members():
-        log = server.node.log
-        is_complete = last <= log.base_index or checks.committed_log.shares_entry(log, last)
-        if not is_complete and find_chance(world, server, recovers=True).can_win:
+        if not _is_complete(server.node, checks) and find_chance(world, server, recovers=True).can_win:
             return Cures.may_lose(server.node.name)
     return None
+
+
+def _is_complete(node: Node, checks: Checks) -> bool:
+    last = checks.committed_index
+    return last <= node.log.base_index or checks.committed_log.shares_entry(node.log, last)
+
+
+def _is_commit_held(world: World, checks: Checks) -> bool:
+    """Return whether any log still has the last committed entry."""
+    return any(_is_complete(server.node, checks) for server in world.members())
 
 
 def _describe_loss(writes: Sequence[Call]) -> Phrase:

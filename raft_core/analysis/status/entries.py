@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from raft_core.analysis.facts.losses import list_unfit_leaders
 from raft_core.analysis.status.model import LostEntries
 from raft_core.check import Checks
-from raft_core.log import Log
+from raft_core.log import COMMAND, Log
 from raft_core.node import Node
 from raft_core.sim.server import Server
 from raft_core.sim.world import World
@@ -22,8 +22,9 @@ def judge_entries(
         doomed = [span for leader in leaders[:1] for span in _find_doomed(world, checks, node, leader)]
         spans = [*(earlier.overwritten if earlier else ()), *_find_removed(previous, checks, server)]
         overwritten = [] if server.wiped and not node.log.last_index else _leave_out_restored(node, checks, spans)
-        if doomed or overwritten:
-            found[node.name] = LostEntries(doomed, overwritten)
+        lacking = _find_lacking(node, checks) if node in leaders else 0
+        if doomed or overwritten or lacking:
+            found[node.name] = LostEntries(doomed, overwritten, lacking)
     return found
 
 
@@ -34,6 +35,12 @@ def _find_doomed(world: World, checks: Checks, node: Node, leader: Node) -> list
     first = _count_shared(node.log, leader.log, node.log.last_index) + 1
     last = _count_committed(world, checks, node.log) if first <= node.log.last_index else 0
     return [(first, last)] if first <= last else []
+
+
+def _find_lacking(leader: Node, checks: Checks) -> int:
+    committed = checks.committed_log
+    first = max(_count_shared(leader.log, committed, checks.committed_index), committed.base_index) + 1
+    return next((at for at in range(first, checks.committed_index + 1) if committed.entry(at).kind == COMMAND), 0)
 
 
 def _find_removed(previous: World, checks: Checks, server: Server) -> list[tuple[int, int]]:

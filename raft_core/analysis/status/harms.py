@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from typing import Final
 
-from raft_core.analysis.facts.reach import leaders_of
 from raft_core.analysis.status.model import HarmKind, RunHarm, Status, WrongAnswer
 from raft_core.analysis.status.severity import is_unsafe
 from raft_core.check import Finding
@@ -31,7 +30,7 @@ def list_harms(
     """
     harms = {(each.kind, each.property): each for each in before.harms}
     known = {(each.client, each.serial) for each in (*before.wrong_answers, *before.doomed_writes)}
-    for each in _list_subjects(world, wrong):
+    for each in _list_subjects(wrong):
         if (each.client, each.serial) not in known:
             kind = KINDS[each.kind]
             harms[kind, ""] = RunHarm(kind, world.position, world.time_us, each.client, each.serial)
@@ -48,12 +47,11 @@ def list_harms(
     )
 
 
-def _list_subjects(world: World, wrong: Sequence[WrongAnswer]) -> list[WrongAnswer]:
+def _list_subjects(wrong: Sequence[WrongAnswer]) -> list[WrongAnswer]:
     """Return the wrong answers that are worth a headline, the best one last."""
     lost = {(each.client, each.serial): each for each in wrong if KINDS[each.kind] == "lost_write"}
-    leader = next((each.node.name for each in leaders_of(world)), "")
     # Of two confirmed writes at one index, the one that the newest leader has will stay.
-    safe = [each for each in lost.values() if leader in each.holders]
+    safe = [each for each in lost.values() if each.will_stay]
     subjects = [
         each
         for each in wrong

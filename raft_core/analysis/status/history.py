@@ -197,5 +197,5 @@ class StatusHistory:
         if not (wrong or findings or before.harms):
             return status
         harms = list_harms(world, before, [*wrong, *doomed], findings)
-        lost = judge_entries(self._previous, world, checks, before.lost_entries) if harms and is_checked else {}
+        lost = judge_entries(self._previous, world, checks, before.lost_entries) if harms and not unknown_logs else {}
         return replace(status, wrong_answers=wrong, doomed_writes=doomed, harms=harms, lost_entries=lost)

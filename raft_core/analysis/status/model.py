@@ -69,10 +69,12 @@ class LostEntries:
     """The committed entries of one log that go missing, each as the first and the last index of a range.
 
     The latest leader lacks the `doomed` ones, and will replace them. The `overwritten` ones have been removed.
+    For that leader itself, `lacking` is the index of the first committed command that it doesn't have.
     """
 
     doomed: list[tuple[int, int]]
     overwritten: list[tuple[int, int]]
+    lacking: int = 0
 
 
 @dataclass(slots=True, frozen=True)
@@ -118,8 +120,9 @@ class WrongAnswer:
     """A request whose client was told something that is not true.
 
     A confirmed write is "gone", or only "disputed" while it is still committed on some servers and no newest leader
-    lacks it. `servers` have lost it, `holders` have it, and on `replaced_on` another entry has its index. A write that
-    ran "twice" did so on `servers`. A "denied" write was refused, and yet took effect.
+    lacks it. `servers` have lost it, `holders` have it, and on `replaced_on` another entry has its index. It
+    `will_stay` if the newest leader has it. A write that ran "twice" did so on `servers`. A "denied" write was refused,
+    and yet took effect.
 
     A read is "stale" if no order of the writes explains it. It is "contradicted" if it is impossible only together
     with other reads, whose `results` are in order.
@@ -134,6 +137,7 @@ class WrongAnswer:
     replaced_on: list[str] = field(default_factory=list)
     missed: MissedWrite | None = None
     results: list[str | bool | None] = field(default_factory=list)
+    will_stay: bool = False
 
 
 @dataclass(slots=True, frozen=True)

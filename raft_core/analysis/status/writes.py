@@ -3,6 +3,7 @@
 from collections.abc import Collection, Sequence
 
 from raft_core.analysis.facts.losses import LossJudge, find_effect, find_index, list_unfit_leaders
+from raft_core.analysis.facts.reach import leaders_of
 from raft_core.analysis.status.model import WrongAnswer, names_of
 from raft_core.check import Checks, Finding
 from raft_core.ids import ServerId
@@ -46,6 +47,7 @@ class WriteJudge:
             servers=names_of({*loss.replaced, *loss.passed}),
             holders=names_of(loss.holders),
             replaced_on=names_of(loss.replaced),
+            will_stay=any(each.id in loss.holders for each in leaders_of(self.world)[:1]),
         )
 
     def find_doom(self, write: Operation) -> WrongAnswer | None:

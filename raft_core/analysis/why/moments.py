@@ -37,7 +37,7 @@ def action_at(history: History, position: int, *servers: ServerId) -> CausalMome
     ends = Counter(server for link in links for server in (link.source, link.target))
     servers = servers or tuple(filter(None, [step.cause.server]))
     shown = tuple(dict.fromkeys([*(server for server, _ in ends.most_common()), *servers]))
-    says, directive = describe_action(timeline, history.run.branch, action), action.records[-1].directive
+    says, directive = describe_action(timeline, history.run.branch, action), action.script
     return CausalMoment(action.last, step.time_us, "action", says, shown, directive=directive)
 
 

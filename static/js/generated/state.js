@@ -697,9 +697,11 @@
  * The committed entries of one log that go missing, each as the first and the last index of a range.
  *
  * The latest leader lacks the `doomed` ones, and will replace them. The `overwritten` ones have been removed.
+ * For that leader itself, `lacking` is the index of the first committed command that it doesn't have.
  * @typedef {object} LostEntries
  * @property {[number, number][]} doomed
  * @property {[number, number][]} overwritten
+ * @property {number} lacking
  */
 
 /**
@@ -730,8 +732,9 @@
  * A request whose client was told something that is not true.
  *
  * A confirmed write is "gone", or only "disputed" while it is still committed on some servers and no newest leader
- * lacks it. `servers` have lost it, `holders` have it, and on `replaced_on` another entry has its index. A write that
- * ran "twice" did so on `servers`. A "denied" write was refused, and yet took effect.
+ * lacks it. `servers` have lost it, `holders` have it, and on `replaced_on` another entry has its index. It
+ * `will_stay` if the newest leader has it. A write that ran "twice" did so on `servers`. A "denied" write was refused,
+ * and yet took effect.
  *
  * A read is "stale" if no order of the writes explains it. It is "contradicted" if it is impossible only together
  * with other reads, whose `results` are in order.
@@ -745,6 +748,7 @@
  * @property {string[]} replaced_on
  * @property {MissedWrite|null} missed
  * @property {(string|boolean|null)[]} results
+ * @property {boolean} will_stay
  */
 
 /**

@@ -146,10 +146,7 @@ const falseRefusal = (outcome) => ({
 function findHarms(state) {
   if (statusOf(state).wrong_answers.length === 0) return [];
   const outcomes = outcomesOf(state, Infinity);
-  const [[newest] = [""]] = leadersOf(state).toSorted(([, one], [, two]) => two.term - one.term);
-  // Of two confirmed writes at one index, the one that the newest leader has will stay.
-  const willStay = (/** @type {Outcome} */ { kind, wrong }) =>
-    Number((kind === "gone" || kind === "disputed") && Boolean(wrong?.holders?.includes(newest)));
+  const willStay = (/** @type {Outcome} */ { wrong }) => Number(wrong?.will_stay ?? false);
   return outcomes.filter(isHarmed).sort((one, two) => willStay(one) - willStay(two)).map((outcome) => {
     if (outcome.kind === "twice") return repeatedWrite(outcome);
     if (outcome.kind === "denied") return falseRefusal(outcome);

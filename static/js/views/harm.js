@@ -4,7 +4,7 @@
 /** @import { ViewModel } from "../types/view.js" */
 
 import { spaced } from "../raft/commands.js";
-import { committedIn } from "../raft/committed.js";
+import { committedEntry, committedIn } from "../raft/committed.js";
 import { harmsIn, harmTo, missedWrite } from "../raft/harm.js";
 import { isLedByHand } from "../raft/move_sentences.js";
 import { isHarmed, outcomesOf } from "../raft/outcomes.js";
@@ -14,7 +14,7 @@ import { keepsHarm, verdictOf } from "../state/verdict.js";
 import { isInventing } from "../state/view_model.js";
 import { t } from "../words/translate.js";
 import { earlierStepsEnd, isStepFigure, namedOutcomes, shownViolations, withoutEarlier } from "./figure/contents.js";
-import { entryAt, shortText } from "./logs/model.js";
+import { shortText } from "./logs/model.js";
 import { stepStart } from "./stage/client_model.js";
 
 /**
@@ -96,10 +96,7 @@ export function incompleteLeaders(vm) {
     const server = state.servers[id];
     const isLeading = server?.role === "leader" && server.term === Number(said?.values.term);
     if (property !== "leader_completeness" || !isLeading) return [];
-    const entry = committed?.entries.find(({ index, term, kind }) =>
-      kind === "command" && index <= committed.index && index > server.log.snapshot.index &&
-      entryAt(server, index)?.term !== term
-    );
+    const entry = committed && committedEntry(committed, statusOf(state).lost_entries[id]?.lacking ?? 0);
     return { id, index: entry?.index ?? 0, write: entry ? shortText(entry) : "" };
   });
 }

@@ -49,7 +49,7 @@ VALUES = {
 def tell(script):
     session = play(script)
     actions = list_actions(session.timeline, session.main)[1:]
-    lines = ["; ".join(each.directive for each in action.records) for action in actions]
+    lines = [action.script for action in actions]
     return lines, [describe_action(session.timeline, session.main, each) for each in actions]
 
 
@@ -68,6 +68,7 @@ def test_each_gesture_is_one_action_with_one_sentence(name, transcript):
         "cut S1-S2; cut S3-S4",
         "cut S1-S2; heal S1-S2",
         "heal S1-S2; cut S1-S3",
+        "cut S1>S2; cut S1>S3",
         "crash S2; crash S3",
         "reconfigure S1 S2 S3; cut S1-S3",
     ],

@@ -50,7 +50,7 @@ REPORTED = {
 CAUSES = {
     "wiped": (f"{MISSED}; crash S3; restart S1; run 2s", Stalls.wiped, ["restart S3"]),
     "unsafe wait": (f"{MISSED}; pause S3; restart S1; restart S2", Cures.waiting_harms, ["resume S3; crash S1"]),
-    "no copy left": (f"{MISSED}; crash S3; wipe S3; restart S2; run 1s", Cures.loses, ["restart S1"]),
+    "no copy left": (f"{MISSED}; crash S3; wipe S3; restart S2; run 1s", Stalls.wiped, ["restart S1"]),
     "own timeouts": (
         f"{THREE} latency=100ms; {for_all('server {} election_timeout=20ms..30ms')}; run 1s",
         Stalls.slow_messages,
@@ -100,6 +100,12 @@ def test_the_cure_fits_the_cause(name, transcript):
     diagnosis = diagnose_script(script)
     assert list_cures(diagnosis) == cures
     transcript.add(*find_sentences(diagnosis, cause))
+
+
+@pytest.mark.parametrize("ending", ["restart S2", "restart S1; restart S2; restart S3"])
+def test_a_cure_is_not_blamed_for_a_write_that_is_already_gone(ending):
+    diagnosis = diagnose_script(f"{MISSED}; crash S3; wipe S3; wipe S2; {ending}; run 3s")
+    assert [cure.warning for cure in diagnosis.cures] == [None]
 
 
 def test_a_lease_that_never_runs_down_is_pointed_out(capsys, transcript):

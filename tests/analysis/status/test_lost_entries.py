@@ -11,6 +11,7 @@ ELECTED = (
     MANUAL.format("votes_for_any_log")
     + "isolate S3; client c1 put x 1; settle; crash S1; restart S1; heal; timeout S3; run until leader = S3; "
 )
+LEADER = {"S3": LostEntries([], [], lacking=2)}
 STALE = "isolate S1; client c1 put x 1 to=S1; timeout S2; settle; client c2 put x 2 to=S2; settle; "
 WIPED = "client c1 put x 1; settle; crash S1; crash S2; crash S3; wipe S1; wipe S2; wipe S3"
 
@@ -20,11 +21,11 @@ def lost_entries(script):
 
 
 def test_every_copy_of_a_committed_entry_that_the_leader_lacks_is_doomed_even_after_a_crash():
-    assert lost_entries(ELECTED) == dict.fromkeys(("S1", "S2"), LostEntries([(2, 2)], []))
+    assert lost_entries(ELECTED) == dict.fromkeys(("S1", "S2"), LostEntries([(2, 2)], [])) | LEADER
 
 
 def test_the_place_of_a_committed_entry_stays_marked_after_it_is_overwritten():
-    assert lost_entries(ELECTED + "settle") == dict.fromkeys(("S1", "S2"), LostEntries([], [(2, 2)]))
+    assert lost_entries(ELECTED + "settle") == dict.fromkeys(("S1", "S2"), LostEntries([], [(2, 2)])) | LEADER
 
 
 @pytest.mark.parametrize("ending", ["", "heal; heartbeat S2; settle"])

@@ -95,7 +95,7 @@ def check_moment(session, moment):
         return
     claim = Claim(session, moment)
     assert moment.time_us == claim.world.time_us
-    assert moment.directive == (claim.step.cause.directive if moment.kind == "action" else "")
+    assert moment.directive.endswith(claim.step.cause.directive if moment.kind == "action" else "")
     assert bool(moment.directive) == (moment.kind == "action")
     checks = (
         check_event,

@@ -24,7 +24,7 @@ def check_story(run, answer):
     """Check that an answer names each action and rule whose removal prevents its harm, and no other action."""
     harm, named = answer.about, {moment.position for moment in answer.moments if moment.directive}
     done = facts.list_actions(run.session.timeline, run.branch, harm.position)
-    actions = {each.last: each.records[-1].directive for each in done}
+    actions = {each.last: each.script for each in done}
     needed = {position for position in actions if prevents(run, harm, OtherRun.without(run, position))}
     assert [actions[position] for position in needed - named] == []
     unnamed = set(actions) - named

@@ -296,7 +296,7 @@ def test_the_search_gives_up_behind_hundreds_of_similar_actions():
 def test_a_leader_is_remembered_after_it_has_lost_its_disk():
     session = play(f"{LED}; crash S1; wipe S1; restart S1; run 1s")
     answer = ask(session, last_position_of(session, ElectionStarted))
-    assert answer.moments[0].directive == "crash S1"
+    assert answer.moments[0].directive == "crash S1; wipe S1"
 
 
 def test_a_count_of_votes_is_explained_with_every_refusal(transcript):

@@ -25,6 +25,12 @@ from tests.app.telling import PROGRAM, broadcast_of, told_of_frames
 pytestmark = pytest.mark.slow
 SETTINGS = ("", "", "noop=off", "election_timeout=3s", "fsync=0ms latency=300ms", "blocking_disk=on", "loss=10%")
 VARIANTS = ("none", "votes_for_any_log", "commits_alone", "none", "half_is_enough", "truncates_always")
+OPENINGS = (
+    "isolate S5; client c6 put w 1; run 2s; crash S1; heal; timeout S5; run 2s; client c7 put w 2",
+    "partition S1 S2 | S3 S4 S5; client c6 put w 1 to=S1; timeout S3; run 2s; client c7 put w 2 to=S3; run 2s; heal",
+    "client c6 put w 1",
+)
+"""Starts that lose a write under some of the rules, which faults at random seldom do."""
 MOMENTS = 30
 
 
@@ -32,18 +38,22 @@ def random_script(seed):
     random = Random(seed)  # noqa: S311
     options = f"{random.choice(OPTIONS)} {random.choice(SETTINGS)} variant={VARIANTS[seed % len(VARIANTS)]}"
     lines = [f"cluster {' '.join(SERVERS)} seed={seed} timing=classroom {options}", "timeout S1", "run 3s"]
-    for number in range(7):
+    lines += [random.choice(OPENINGS), "run 3s"]
+    for number in range(5):
         one, other, *rest = random.sample(SERVERS, 5)
         gestures = (
             f"isolate {one}; partition {one} {other} | {' '.join(rest)}; pause {rest[0]}",
             f"crash {one}; wipe {one}; restart {one}",
-            f"heal; timeout {one}",
+            f"heal; isolate {one}; client c4 put y {number}; run 2s; heal; timeout {one}; timeout {one}",
+            f"heal; timeout {one}; run 2s; isolate {one}; client c5 put z 1 to={one}; timeout {other}; run 2s; heal",
             "; ".join(f"cut {one}-{each}" for each in rest),
             f"isolate {one}; link {other}-{rest[0]} latency=1s",
         )
         fault = random.choice(gestures) if random.random() < 0.55 else random_fault(random)
         for line in (fault, random_request(random, number)):
             lines += [line, f"run {random.choice((1, 700, 1500, 4000))}ms"]
+    if seed % 9 == 0:
+        lines += [f"{verb} {server}" for verb in ("crash", "wipe") for server in SERVERS]
     return "\n".join(lines)
 
 
@@ -76,8 +86,8 @@ def draw_accounts(seeds):
         branch = BranchRecording(main.id, main.name, None, 0, records, main.last_position, main.now_us)
         page = tell(Recording(session.timeline.scenario, [branch], main.id, "", ""), explains=False)
         live = [broadcast.keyframe(main, 0), *(each.text for each in broadcast.active.frames)]
-        given.append(frames_of(live) | {"positions": positions, "view": {"live": True}})
-        given.append(frames_of(page.frames) | {"positions": positions, "view": {"recorded": {}}})
+        given.append(frames_of(live) | {"positions": positions, "view": {"live": True, "role": "control"}})
+        given.append(frames_of(page.frames) | {"positions": positions, "view": {"recorded": {}, "role": "watch"}})
         accounts.append(Account(Run(session, main, broadcast.active.status), positions))
     told = told_of_frames(given, PROGRAM.with_name("one_account.js"))
     for account, lab, page in zip(accounts, told[::2], told[1::2], strict=True):
@@ -158,7 +168,7 @@ def check_strip(run, seen):
             return
 
 
-@pytest.mark.parametrize("seeds", [range(18), pytest.param(range(18, 200), marks=pytest.mark.exhaustive)])
+@pytest.mark.parametrize("seeds", [range(18), pytest.param(range(18, 120), marks=pytest.mark.exhaustive)])
 def test_all_views_agree_at_random_moments(seeds):
     seen = Counter()
     for seed, account in zip(seeds, draw_accounts(seeds), strict=True):

@@ -50,9 +50,9 @@ def explain_request(history: History, client: str, serial: int) -> Iterator[WhyA
                 answer = explain_end(history.until(last), event)
                 yield answer and replace(answer, decided_at=last)
     elif pending := history.world(last).clients[client].pending:
-        operation = pending
-        says, moments = explain_wait(history, operation, find_wait(history.world(last), operation))
-        waits = moment_at(history, last, Moments.still_waits(client), *filter(None, [operation.server]))
+        operation, wait = pending, find_wait(history.world(last), pending)
+        says, moments = explain_wait(history, operation, wait)
+        waits = moment_at(history, last, Moments.still_waits(client), *filter(None, [wait.server]))
         yield WhyAnswer(Questions.waiting(name_request(operation.command)), says, [*moments, waits], operation)
     else:
         return

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from typing import Literal, TypeAlias
 
-from raft_core.analysis.facts.reach import count, counted_voters, leaders_of
+from raft_core.analysis.facts.reach import count, counted_voters, leaders_of, reaches_quorum
 from raft_core.ids import NOBODY, ServerId
 from raft_core.machine import Command
 from raft_core.messages import ReadIndex, ReadIndexReply
@@ -60,8 +60,11 @@ def find_wait(world: World, operation: Operation) -> Wait:
     The newest leader keeps a request and can still answer it after the client has gone on to another server.
     """
     leader = next(iter(leaders_of(world)), None)
-    if leader and operation.to == NOBODY and _holds(leader.node, operation.command):
-        return find_wait_at(world, operation.command, leader.id)
+    if leader and operation.to == NOBODY:
+        if _holds(leader.node, operation.command):
+            return find_wait_at(world, operation.command, leader.id)
+        if _would_hold_read(world, leader, operation):
+            return Wait("own_entry", leader.id)
     if operation.server != NOBODY:
         return find_wait_at(world, operation.command, operation.server)
     if leader is None:
@@ -112,6 +115,14 @@ def _find_read(leader: Leader, command: Command, follower: ServerId) -> Read | N
 def _holds(node: Node, command: Command) -> bool:
     role = node.role
     return isinstance(role, Leader) and bool(_find_index(role, command) or _find_read(role, command, NOBODY))
+
+
+def _would_hold_read(world: World, leader: Server, operation: Operation) -> bool:
+    """Return whether a working leader could not answer a read until a write comes, even if the client found it."""
+    node, read = leader.node, Read(operation.command, NOBODY, NEVER, 0)
+    if operation.read not in ("index", "lease") or node.log.last_term == node.current_term:
+        return False
+    return reaches_quorum(world, leader) and not world.rules.knows_commit_index.holds(node, read)
 
 
 def _find_stop(world: World, server: Server, command: Command) -> Wait | None:

@@ -179,6 +179,7 @@ def test_a_server_or_an_entry_has_questions_that_fit_it(script, server, index, q
         ("pause S1; client c1 put x 1; run 400ms", "waiting", "client_waits", "pause S1"),
         (f"crash S1; crash S2; {PUT}; run 10ms", "waiting", "is_down", "crash S1; crash S2"),
         (f"{NO_NO_OP}; client c1 get x; run 1200ms", "waiting", "own_entry", "set noop=off"),
+        (f"{WRITE}; {NO_NO_OP}; client c1 get x", "waiting", "own_entry", "set noop=off"),
         ("client c1 get x read=index", "waiting", "confirmations", "client c1 get x read=index"),
         ("cut S2>S1; client c1 get x read=index to=S2; run 30ms", "waiting", "read_index", "cut S2>S1"),
         (f"set network=manual; {PUT}; run 10ms", "waiting", "confirmations_missing", "set network=manual"),

@@ -81,7 +81,9 @@ def check_condition(world, operation, wait):
     server = world.server(wait.server)
     node, (as_leader, as_follower) = server.node, list_reads(server.node, operation)
     assert (server.up, server.paused) == (wait.kind != "down", wait.kind == "paused")
-    assert wait.server == operation.server or as_leader or has_request(node, operation)
+    # A client that looks for the leader will be held up there too.
+    is_ahead = wait.kind == "own_entry" and not operation.to and operation.read in ("index", "lease")
+    assert wait.server == operation.server or as_leader or has_request(node, operation) or is_ahead
     match wait.kind:
         case "blocked":
             assert node.writes or server.finished or server.requests
@@ -93,7 +95,7 @@ def check_condition(world, operation, wait):
             assert node.commit_index < wait.index
             assert wait.kind == "copies" or world.settings.variant
         case "own_entry" | "own_commit":
-            assert as_leader
+            assert as_leader or (is_ahead and node.role.kind == LEADER)
             assert node.log.term_at(node.commit_index) != node.current_term
             assert (node.log.last_term == node.current_term) == (wait.kind == "own_commit")
         case "confirmations":

@@ -102,12 +102,12 @@ class Summary:
         doubt = "these lines may belong to different Raft groups" if OTHER_LINES in log.title else ""
         evidence = GroupEvidence(lines, log.members)
         losses = [each for each in self._losses if evidence.is_one_server(each.before, each.line)]
-        for each in losses[:MAX_EVENTS]:
-            place, says = log.files.place(each.line.number), f"{each.line.server} {each.says}"
-            if each.has_led and not doubt and int(each.line.values["term"]) > 1:
-                self.findings.append(f"{place}: monotonic_term: {says}. See also {log.cite(each.before)}.")
+        for loss in losses[:MAX_EVENTS]:
+            place, says = log.files.place(loss.line.number), f"{loss.line.server} {loss.says}"
+            if loss.has_led and not doubt and int(loss.line.values["term"]) > 1:
+                self.findings.append(f"{place}: monotonic_term: {says}. See also {log.cite(loss.before)}.")
             else:
-                self.notes.append(f"{place}: {says} (see also {log.cite(each.before)})")
+                self.notes.append(f"{place}: {says} (see also {log.cite(loss.before)})")
         # etcd prints its role, with the term that it has read, just before its start.
         explained = {(each.line.server, each.line.values.get("term")) for each in losses}
         steps = (

@@ -140,7 +140,7 @@ function ownTimeoutFields(servers, script, setScript, problems) {
 /** @param {Judged} judged */
 const stabilityNote = ({ stability }) =>
   html`
-    <div class="stability" role="status" data-verdict="${stability?.verdict ?? ""}">
+    <div class="stability" role="status" ?hidden="${!stability}" data-verdict="${stability?.verdict}">
       <b>${stability?.says}</b><span>${stability?.reason}</span>
     </div>
   `;

@@ -104,10 +104,10 @@ def _print_explanation(outcome: Outcome, position: int) -> None:
     """Print why an event happened."""
     from app.learning.explain.why import account
     from raft_core.analysis.reruns.run import Run
-    from raft_core.analysis.reruns.work import finish
     from raft_core.analysis.why.alternative import describe_with_raft
     from raft_core.analysis.why.answer import find_answers
     from raft_core.analysis.why.model import Subject
+    from raft_core.analysis.work import finish
     from raft_core.script.telling import clock
 
     session, branch = outcome.session, outcome.branch

@@ -2,10 +2,10 @@
 
 from app.cli.files import print_error
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.sweep.row import BandRow
 from raft_core.analysis.sweep.subjects import list_subjects
 from raft_core.analysis.sweep.sweep import Sweep, find_gesture, list_gestures
+from raft_core.analysis.work import finish
 from raft_core.script import Outcome
 from raft_core.script.telling import clock
 

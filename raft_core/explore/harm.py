@@ -3,11 +3,11 @@
 from dataclasses import dataclass
 
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.why.conditions import Reruns
 from raft_core.analysis.why.decision import DecisionSearch
 from raft_core.analysis.why.harms import find_latest_harm, harm_of
 from raft_core.analysis.why.model import Harm
+from raft_core.analysis.work import finish
 from raft_core.check import Finding
 from raft_core.event import ElectionStarted
 from raft_core.explore.search import Found

@@ -4,9 +4,9 @@ from dataclasses import dataclass
 from typing import Final
 
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.sweep.subjects import list_subjects
 from raft_core.analysis.sweep.sweep import Sweep, list_gestures
+from raft_core.analysis.work import Work
 from raft_core.explore.success import find_success
 from raft_core.sim import intervention as actions
 from raft_core.sim.timeline import Recorded

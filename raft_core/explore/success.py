@@ -6,11 +6,11 @@ from dataclasses import dataclass
 from typing import Final
 
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.why.answer import find_answers
 from raft_core.analysis.why.departures import find_departures
 from raft_core.analysis.why.harms import LONG_WAIT_TIMEOUTS
 from raft_core.analysis.why.model import Subject
+from raft_core.analysis.work import Work
 from raft_core.explore.client_harm import HARMS
 from raft_core.machine import Command
 from raft_core.sim.client import Operation

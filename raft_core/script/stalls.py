@@ -6,10 +6,10 @@ from typing import Final
 from raft_core.analysis.facts.durations import timing_of
 from raft_core.analysis.facts.reach import leaders_of, reaches_quorum
 from raft_core.analysis.facts.removal import removed_servers
-from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.stalls.answer import Diagnosis, copy_case, diagnose
 from raft_core.analysis.stalls.cures import SHORT_WAIT_TIMEOUTS
 from raft_core.analysis.stalls.trial import AUTOMATIC, LASTING_TIMEOUTS, MAX_LEADERS
+from raft_core.analysis.work import finish
 from raft_core.event import BecameLeader, CommitAdvanced
 from raft_core.ids import NOBODY
 from raft_core.role import FOLLOWER, LEADER, Leader

@@ -9,10 +9,10 @@ from typing import Final
 from app.common.memory import tune_garbage_collector
 from app.lab.live.room import KEPT_WORLDS
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.status.history import StatusHistory
 from raft_core.analysis.why.answer import find_answers
 from raft_core.analysis.why.model import Subject
+from raft_core.analysis.work import finish
 from raft_core.script import parse, parse_directive
 from raft_core.session import Session
 from raft_core.sim.intervention import Intervention, Refusal

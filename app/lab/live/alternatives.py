@@ -21,9 +21,9 @@ from app.lab.live.room import Room
 from app.lab.live.stream import Stream
 from app.learning.explain.causes import awaits_answer, subject_of, words_for
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.why.alternative import Alternative, Counterfactual, find_last_repeated, play_alternative
 from raft_core.analysis.why.model import WhyAnswer
+from raft_core.analysis.work import Work
 from raft_core.phrase import Phrase
 from raft_core.script import Settle
 from raft_core.sim.timeline import Branch

@@ -11,7 +11,7 @@ from time import monotonic
 from typing import Any, Final
 
 from app.lab.live.recording import SLICE_S
-from raft_core.analysis.reruns.work import SharedWork, Work
+from raft_core.analysis.work import SharedWork, Work
 
 IDLE_S: Final = 60.0
 """The time after the last slice or question at which the analyses are dropped, since they take megabytes."""

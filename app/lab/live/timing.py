@@ -21,11 +21,11 @@ from app.learning.explain.causes import may_move_action
 from app.learning.explain.client_words import ClientWords
 from raft_core.analysis.reruns.moved_run import MovedRun
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.sweep.row import Band, BandRow
 from raft_core.analysis.sweep.subjects import SweepSubject, choose_subject, list_subjects
 from raft_core.analysis.sweep.sweep import Sweep, find_gesture
 from raft_core.analysis.sweep.texts import Sweeps
+from raft_core.analysis.work import Work
 from raft_core.phrase import Phrase
 from raft_core.sim.timeline import Branch, Recorded
 

@@ -9,10 +9,10 @@ from app.common.languages import Words
 from app.learning.explain.causes import answer_documents, words_for
 from raft_core import event as happened
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.why.alternative import describe_with_raft
 from raft_core.analysis.why.answer import find_answers
 from raft_core.analysis.why.model import Harm, Subject
+from raft_core.analysis.work import finish
 from raft_core.ids import server_name
 from raft_core.sim.step import Step
 

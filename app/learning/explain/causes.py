@@ -9,11 +9,11 @@ from app.learning.explain.client_words import ClientWords
 from app.learning.explain.why import account
 from app.learning.lessons import Progress
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.why.alternative import is_own_request
 from raft_core.analysis.why.effect_texts import Effects
 from raft_core.analysis.why.harm_texts import Causes
 from raft_core.analysis.why.model import CausalMoment, Subject, WhyAnswer
+from raft_core.analysis.work import Work
 from raft_core.ids import NOBODY, server_name, server_number
 from raft_core.sim.world import World
 

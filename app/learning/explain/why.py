@@ -16,8 +16,8 @@ from app.learning.explain.deciding import Reason, reason
 from app.learning.explain.rulebook import source_words
 from app.learning.explain.sentences import Steps, about, cause_sentence, client_note, headline
 from raft_core.analysis.facts.action_sentences import describe_action_at
-from raft_core.analysis.reruns.work import Work, finish
 from raft_core.analysis.status.model import WrongAnswer
+from raft_core.analysis.work import Work, finish
 from raft_core.descriptions.texts import Events
 from raft_core.descriptions.values import opening
 from raft_core.event import MessageDelivered, ServerRestarted

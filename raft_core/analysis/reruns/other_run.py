@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Final
 from raft_core.analysis.facts.actions import list_actions
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.status.requests import Fate, judge_request
+from raft_core.analysis.work import Work
 from raft_core.event import ClientCompleted, ClientInvoked
 from raft_core.machine import Command
 from raft_core.role import NEVER

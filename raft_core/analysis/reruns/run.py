@@ -4,8 +4,8 @@ from collections.abc import Hashable
 from dataclasses import dataclass, field
 from typing import Any
 
-from raft_core.analysis.reruns.work import SharedWork
 from raft_core.analysis.status.history import StatusHistory
+from raft_core.analysis.work import SharedWork
 from raft_core.check import Checks
 from raft_core.session import Session
 from raft_core.sim.intervention import SetSetting

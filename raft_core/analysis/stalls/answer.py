@@ -5,7 +5,6 @@ from dataclasses import dataclass, replace
 
 from raft_core.analysis.facts.durations import format_time
 from raft_core.analysis.facts.reach import has_working_quorum, leaders_of
-from raft_core.analysis.reruns.work import Work, finish
 from raft_core.analysis.stalls.case import DiagnosedWorld, TrialEnd
 from raft_core.analysis.stalls.chances import Chance, list_chances
 from raft_core.analysis.stalls.cures import Cure, find_cures
@@ -15,6 +14,7 @@ from raft_core.analysis.stalls.replication import try_write
 from raft_core.analysis.stalls.summary import summarize, summarize_lag
 from raft_core.analysis.stalls.texts import Cures, Stalls
 from raft_core.analysis.stalls.trial import AUTOMATIC
+from raft_core.analysis.work import Work, finish
 from raft_core.ids import ServerId, server_name
 from raft_core.phrase import Phrase
 from raft_core.session import Session

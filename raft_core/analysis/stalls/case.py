@@ -7,10 +7,10 @@ from typing import Final
 
 from raft_core.analysis.facts.durations import format_time, timing_of
 from raft_core.analysis.facts.reach import leaders_of, reach_of, reaches_quorum
-from raft_core.analysis.reruns.work import Work, run_through
 from raft_core.analysis.stalls.damage import describe_harm, describe_risk
 from raft_core.analysis.stalls.texts import Stalls
 from raft_core.analysis.stalls.trial import MAX_LEADERS, MAX_TRIAL_STEPS, TRIAL_TIMEOUTS, Commit, CureTrial
+from raft_core.analysis.work import Work, run_through
 from raft_core.check import Checks
 from raft_core.event import SnapshotInstalled
 from raft_core.ids import ServerId

@@ -7,12 +7,12 @@ from itertools import combinations, islice
 from typing import Final, TypeAlias
 
 from raft_core.analysis.facts.durations import format_time, timing_of
-from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.stalls import changes
 from raft_core.analysis.stalls.case import DiagnosedWorld, TrialEnd
 from raft_core.analysis.stalls.changes import SuggestedChange, change_setting
 from raft_core.analysis.stalls.texts import Cures
 from raft_core.analysis.stalls.trial import AUTOMATIC
+from raft_core.analysis.work import Work
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.phrase import Phrase
 from raft_core.sim.intervention import Intervention, Restart

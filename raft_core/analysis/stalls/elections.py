@@ -6,7 +6,6 @@ from typing import Final
 
 from raft_core.analysis.facts.durations import format_time
 from raft_core.analysis.facts.reach import count, counted_voters
-from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.stalls.exchange import (
     PeerResponse,
     RequestRound,
@@ -21,6 +20,7 @@ from raft_core.analysis.stalls.exchange import (
 )
 from raft_core.analysis.stalls.grouping import describe_count
 from raft_core.analysis.stalls.texts import Attempts
+from raft_core.analysis.work import Work
 from raft_core.event import BecameLeader, ElectionStarted, PreVoteStarted
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.messages import PreVote, PreVoteReply, RequestVote, RequestVoteReply

@@ -1,7 +1,6 @@
 """A leader's attempt to commit a test write."""
 
 from raft_core.analysis.facts.reach import count, counted_voters
-from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.stalls.case import DiagnosedWorld
 from raft_core.analysis.stalls.exchange import (
     PeerResponse,
@@ -17,6 +16,7 @@ from raft_core.analysis.stalls.exchange import (
 from raft_core.analysis.stalls.grouping import describe_count
 from raft_core.analysis.stalls.texts import Attempts, cite
 from raft_core.analysis.stalls.trial import AUTOMATIC, MAX_TRIAL_STEPS, CureTrial
+from raft_core.analysis.work import Work
 from raft_core.event import MatchAdvanced
 from raft_core.explain import Verdict
 from raft_core.ids import ServerId, server_name

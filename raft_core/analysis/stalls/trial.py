@@ -6,8 +6,8 @@ from typing import Final
 
 from raft_core.analysis.facts.durations import timing_of
 from raft_core.analysis.facts.reach import has_connected_majority, leaders_of
-from raft_core.analysis.reruns.work import Work, run_through
 from raft_core.analysis.stalls.disruption import explain_step_down
+from raft_core.analysis.work import Work, run_through
 from raft_core.check import Checks
 from raft_core.event import BecameLeader, ClientCompleted, SteppedDown, TransferEnded
 from raft_core.ids import ServerId

@@ -6,9 +6,9 @@ from dataclasses import dataclass, field
 from raft_core.analysis.facts.action_sentences import describe_line
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.reruns.moved_run import MovedRun
-from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.sweep.texts import Sweeps
 from raft_core.analysis.why.entries import command_at
+from raft_core.analysis.work import Work
 from raft_core.descriptions.steps import main_event
 from raft_core.descriptions.table import tell
 from raft_core.event import ClientInvoked, EntriesAppended, LinkChanged, LinkCut, LinkHealed

@@ -5,9 +5,9 @@ from dataclasses import dataclass
 from itertools import groupby, pairwise, takewhile
 from typing import Final
 
-from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.sweep.gaps import Gap
 from raft_core.analysis.sweep.outcomes import SweepOutcome
+from raft_core.analysis.work import Work
 from raft_core.phrase import Phrase
 
 COARSE_PARTS: Final = 4

@@ -6,8 +6,8 @@ from typing import Final
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.facts.reach import reaches_quorum
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.sweep.texts import Sweeps
+from raft_core.analysis.work import Work
 from raft_core.event import BecameLeader, ClientCompleted, ClientInvoked, ConfigurationAppended, ElectionStarted
 from raft_core.machine import Command, describe_request
 from raft_core.phrase import Phrase

@@ -10,13 +10,13 @@ from raft_core.analysis.facts.durations import timing_of
 from raft_core.analysis.facts.reach import leaders_of
 from raft_core.analysis.reruns.moved_run import MovedRun
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import Work, run_through
 from raft_core.analysis.sweep.gaps import find_range, list_gaps
 from raft_core.analysis.sweep.outcomes import SweepOutcome, is_settled, judge_outcome
 from raft_core.analysis.sweep.row import BandRow
 from raft_core.analysis.sweep.subjects import NEARBY_STEPS, SweepSubject
 from raft_core.analysis.sweep.texts import Bands, Sweeps
 from raft_core.analysis.why.dropped import list_dropped
+from raft_core.analysis.work import Work, run_through
 from raft_core.phrase import Phrase
 from raft_core.settings import CLIENT_TIMEOUT_US
 from raft_core.sim import intervention as actions

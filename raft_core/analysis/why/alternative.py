@@ -11,7 +11,6 @@ from raft_core.analysis.facts.durations import format_seconds
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.reruns.other_run import OtherRun
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import Work, finish
 from raft_core.analysis.why.entries import command_at
 from raft_core.analysis.why.events import explain_step
 from raft_core.analysis.why.harm_texts import Outcomes
@@ -19,6 +18,7 @@ from raft_core.analysis.why.history import History, SearchLimitError
 from raft_core.analysis.why.model import Harm, Subject, WhyAnswer
 from raft_core.analysis.why.outcomes import describe_outcome, list_notes
 from raft_core.analysis.why.restoration import RaftDecision, restore_rules
+from raft_core.analysis.work import Work, finish
 from raft_core.descriptions.table import tell
 from raft_core.event import ClientInvoked, EntriesTruncated
 from raft_core.ids import NOBODY

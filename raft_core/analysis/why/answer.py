@@ -6,7 +6,6 @@ from itertools import islice
 from typing import Final
 
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import Work, finish
 from raft_core.analysis.why.candidates import explain_candidate
 from raft_core.analysis.why.commits import explain_entry
 from raft_core.analysis.why.departures import describe_departures
@@ -19,6 +18,7 @@ from raft_core.analysis.why.moments import explain_departure
 from raft_core.analysis.why.requests import explain_request, find_request
 from raft_core.analysis.why.servers import explain_server, explain_stall
 from raft_core.analysis.why.texts import Answers, Moments, Questions
+from raft_core.analysis.work import Work, finish
 from raft_core.ids import NOBODY, ServerId
 from raft_core.role import Candidate, Leader, PreCandidate
 from raft_core.session import Session

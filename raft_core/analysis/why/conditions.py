@@ -9,9 +9,9 @@ from raft_core.analysis.facts.actions import list_actions
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.reruns.other_run import OtherRun
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.why.harms import has_recurred, remains
 from raft_core.analysis.why.model import Harm
+from raft_core.analysis.work import Work
 from raft_core.event import ClientInvoked
 
 MAX_RUN_LENGTHS: Final = 4

@@ -7,10 +7,10 @@ with the latest. The decision is a departure at which that prevents the harm, wh
 from dataclasses import replace
 
 from raft_core.analysis.reruns.other_run import OtherRun
-from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.why.conditions import Reruns
 from raft_core.analysis.why.departures import Departure, describe_departures, find_departures, list_departures
 from raft_core.analysis.why.model import Harm
+from raft_core.analysis.work import Work
 from raft_core.ids import ServerId
 from raft_core.sim.intervention import ChangeClock, ForceNewCluster, Wipe
 from raft_core.sim.timeline import KEEP_EVERY, Recorded

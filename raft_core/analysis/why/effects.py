@@ -12,13 +12,13 @@ from raft_core.analysis.facts.durations import format_seconds
 from raft_core.analysis.facts.reach import leaders_of
 from raft_core.analysis.reruns.other_run import OtherRun
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.why.effect_texts import Effects, HarmsDone
 from raft_core.analysis.why.harm_texts import Outcomes
 from raft_core.analysis.why.history import History
 from raft_core.analysis.why.model import MAX_MOMENTS, CausalMoment, WhyAnswer
 from raft_core.analysis.why.moments import action_at
 from raft_core.analysis.why.outcomes import ROLES, describe_request
+from raft_core.analysis.work import Work
 from raft_core.configuration import Configuration
 from raft_core.descriptions.table import tell
 from raft_core.ids import server_name, server_names

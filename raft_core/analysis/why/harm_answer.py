@@ -8,7 +8,6 @@ from typing import Final
 from raft_core.analysis.facts.action_sentences import name_variants
 from raft_core.analysis.facts.reach import count
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import SharedWork, Work
 from raft_core.analysis.status.model import WrongAnswer
 from raft_core.analysis.status.severity import is_unsafe
 from raft_core.analysis.why.commits import find_commit
@@ -30,6 +29,7 @@ from raft_core.analysis.why.moments import (
 )
 from raft_core.analysis.why.texts import Moments, Questions
 from raft_core.analysis.why.wait_answer import find_origin
+from raft_core.analysis.work import SharedWork, Work
 from raft_core.check import Finding
 from raft_core.check.texts import Found
 from raft_core.ids import ServerId, server_name, server_names, server_number

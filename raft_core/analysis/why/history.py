@@ -12,7 +12,7 @@ from typing import Final, TypeAlias, TypeVar
 
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import Work
+from raft_core.analysis.work import Work
 from raft_core.event import BecameLeader, ElectionStarted
 from raft_core.ids import NOBODY, ServerId
 from raft_core.log import Log

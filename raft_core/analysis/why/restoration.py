@@ -10,10 +10,10 @@ from typing import Final
 
 from raft_core.analysis.reruns.other_run import OtherRun
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import Work
 from raft_core.analysis.why.departures import Departure, describe_departures, list_departures
 from raft_core.analysis.why.harm_texts import Outcomes
 from raft_core.analysis.why.harms import list_unsafe
+from raft_core.analysis.work import Work
 from raft_core.ids import ServerId, server_name
 from raft_core.phrase import Phrase
 from raft_core.sim.step import Step

@@ -4,9 +4,9 @@ import pytest
 
 from raft_core.analysis.facts.action_sentences import describe_action
 from raft_core.analysis.facts.actions import find_action, list_actions
-from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.sweep.sweep import find_gesture
 from raft_core.analysis.why.effects import explain_effects
+from raft_core.analysis.work import finish
 from raft_core.settings import SETTINGS
 from tests.analysis.why.random_runs import judge, play
 

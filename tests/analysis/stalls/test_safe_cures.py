@@ -105,7 +105,7 @@ def test_the_cure_fits_the_cause(name, transcript):
 @pytest.mark.parametrize("ending", ["restart S2", "restart S1; restart S2; restart S3"])
 def test_a_cure_is_not_blamed_for_a_write_that_is_already_gone(ending):
     diagnosis = diagnose_script(f"{MISSED}; crash S3; wipe S3; wipe S2; {ending}; run 3s")
-    assert [cure.warning for cure in diagnosis.cures] == [None]
+    assert [cure.harm for cure in diagnosis.cures] == [None]
 
 
 def test_a_lease_that_never_runs_down_is_pointed_out(capsys, transcript):

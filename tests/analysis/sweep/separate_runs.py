@@ -5,10 +5,10 @@ from random import Random
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.facts.reach import leaders_of
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.status.harms import KINDS
 from raft_core.analysis.sweep.subjects import list_subjects
 from raft_core.analysis.sweep.sweep import Sweep, find_gesture, list_gestures
+from raft_core.analysis.work import finish
 from raft_core.event import BecameLeader, ClientCompleted, ClientInvoked, ConfigurationAppended
 from raft_core.script import parse, parse_directive
 from raft_core.session import Session

@@ -6,12 +6,12 @@ from pathlib import Path
 import pytest
 
 from app.cli import main
-from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.sweep import sweep as sweep_module
 from raft_core.analysis.sweep.outcomes import judge_outcome
 from raft_core.analysis.sweep.subjects import list_subjects
 from raft_core.analysis.sweep.sweep import find_gesture, list_gestures
 from raft_core.analysis.sweep.texts import Bands, Sweeps
+from raft_core.analysis.work import finish
 from raft_core.phrase import Requests
 from tests.analysis.sweep.separate_runs import prepare
 from tests.analysis.why.random_runs import judge

@@ -6,9 +6,9 @@ from random import Random
 
 import pytest
 
-from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.sweep.subjects import list_subjects
 from raft_core.analysis.sweep.sweep import Sweep, list_gestures
+from raft_core.analysis.work import finish
 from tests.analysis.sweep.separate_runs import SeparateRun, random_script
 from tests.analysis.why.random_runs import judge
 from tools.environment import ROOT

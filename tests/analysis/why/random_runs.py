@@ -4,9 +4,9 @@ from random import Random
 
 from raft_core import parse
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.why.answer import find_answers
 from raft_core.analysis.why.model import Subject
+from raft_core.analysis.work import finish
 from raft_core.script.run import run_silently
 from raft_core.variant import VARIANTS
 from raft_core.variant.choices import CHOICES

@@ -8,10 +8,10 @@ import pytest
 from raft_core import event as happened
 from raft_core.analysis.facts.action_sentences import describe_action
 from raft_core.analysis.facts.actions import list_actions
-from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.why.alternative import play_alternative
 from raft_core.analysis.why.harms import list_unsafe
 from raft_core.analysis.why.texts import Counts
+from raft_core.analysis.work import finish
 from raft_core.descriptions.table import tell
 from raft_core.machine import Command, in_short, name_request
 from raft_core.role import LEADER

@@ -2,8 +2,8 @@
 
 from raft_core.analysis.facts import actions as facts
 from raft_core.analysis.reruns.other_run import OtherRun
-from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.why.conditions import Reruns
+from raft_core.analysis.work import finish
 from raft_core.variant import find
 
 

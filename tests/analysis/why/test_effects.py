@@ -5,10 +5,10 @@ from random import Random
 import pytest
 
 from raft_core.analysis.facts.reach import leaders_of
-from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.why import effects
 from raft_core.analysis.why.effect_texts import Effects
 from raft_core.analysis.why.effects import explain_effects
+from raft_core.analysis.work import finish
 from raft_core.descriptions.table import tell
 from raft_core.ids import server_number
 from raft_core.machine import name_request

@@ -10,13 +10,13 @@ from app.cli import main
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.reruns.other_run import OtherRun
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.why.alternative import Counterfactual, describe_with_raft, play_alternative
 from raft_core.analysis.why.answer import find_answers
 from raft_core.analysis.why.decision_texts import CHOICES as CHOICE_TEXTS
 from raft_core.analysis.why.decision_texts import JUDGEMENTS, Purposes
 from raft_core.analysis.why.harm_texts import HarmQuestions, Outcomes
 from raft_core.analysis.why.model import Harm, Subject
+from raft_core.analysis.work import finish
 from raft_core.check.finding import PROPERTIES
 from raft_core.event import ClientCompleted
 from raft_core.explore.challenge import derive_challenge

@@ -12,12 +12,12 @@ from app.lab.offline.render import tell
 from app.learning.explain.why import explain
 from raft_core.analysis.facts.losses import find_losses
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.sweep.subjects import list_subjects
 from raft_core.analysis.sweep.sweep import Sweep, list_gestures
 from raft_core.analysis.why.harms import find_latest_harm
 from raft_core.analysis.why.history import History
 from raft_core.analysis.why.moments import action_at
+from raft_core.analysis.work import finish
 from raft_core.ids import server_number
 from tests.analysis.status.random_runs import OPTIONS, SERVERS, random_fault, random_request
 from tests.app.telling import PROGRAM, broadcast_of, told_of_frames

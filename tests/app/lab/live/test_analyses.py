@@ -12,7 +12,7 @@ from app.lab.live import analyses
 from app.lab.live.answers import run_of
 from app.lab.live.turns import wait_for_turn
 from app.lab.routes.room_socket import MAX_ANALYSES, _Reader
-from raft_core.analysis.reruns.work import SharedWork, finish
+from raft_core.analysis.work import SharedWork, finish
 from raft_core.sim import step
 from raft_core.sim.timeline import KEEP_EVERY
 from tests.app.lab.live.test_challenges import play

@@ -5,9 +5,9 @@ from itertools import count, islice
 import pytest
 
 from raft_core.analysis.reruns.run import Run
-from raft_core.analysis.reruns.work import finish
 from raft_core.analysis.why.answer import find_answers
 from raft_core.analysis.why.model import Harm, Subject
+from raft_core.analysis.work import finish
 from raft_core.explore.demonstration import list_scripts
 from raft_core.explore.success import find_success
 from raft_core.machine import in_short

@@ -29,11 +29,12 @@ class Analysis[T]:
     async def advance(self, budget_s: float = inf) -> None:
         """Compute for about this long, or until the end."""
         end = monotonic() + budget_s
-        while not self.work.is_complete and monotonic() < end:
+        while True:
             async with self._lock:
-                if not self.work.is_complete and monotonic() < end:
-                    await self._take_turn()
-                    self._run_slice()
+                if self.work.is_complete or monotonic() >= end:
+                    return
+                await self._take_turn()
+                self._run_slice()
 
     def _run_slice(self) -> None:
         deadline = monotonic() + SLICE_S

@@ -26,7 +26,7 @@ _waiting: Final[dict[asyncio.AbstractEventLoop, OrderedDict[Hashable, deque[asyn
 """The queue of each event loop, by group. It exists only while that loop has such computations."""
 
 
-async def wait_for_turn(group: Hashable = None) -> None:
+async def wait_for_turn(group: str = "") -> None:
     """Wait until the computations that asked earlier have each run a slice.
 
     Those of one `group` share a place in the queue, so together they delay the others no more than one of them would.

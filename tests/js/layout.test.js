@@ -208,6 +208,26 @@ Deno.test("dragging a server moves no other, and leaves none on top of another",
   }
 });
 
+Deno.test("a second server that joins one in a corner leaves all servers their size", () => {
+  for (const [width, height] of [[900, 520], [820, 470], [960, 600]]) {
+    for (const [across, down] of [[0.08, 0.9], [0.12, 0.85], [0.05, 0.75], [0.15, 0.7]]) {
+      const [ids, space] = [names(5), { ...stage(width, height), hasStrip: false }];
+      const whole = ringLayout(ids, [ids], space);
+      let [state, ring] = [withLinksAfter(initialState(), "heal"), whole];
+      /** @type {import("../../static/js/views/stage/arranged.js").Arranged} */
+      let arranged = new Map();
+      for (const id of ["S4", "S5"]) {
+        const { x, y } = spotOf(ring, "S4");
+        const at = id === "S4" ? { x: across * width, y: down * height } : { x, y: y - 90 };
+        state = withLinksAfter(state, dropAt(id, at, state, ring).script);
+        arranged = arrange(arranged, id, at, ring, groupsOf(state));
+        ring = ringLayout(ids, groupsOf(state), { ...space, arranged });
+      }
+      assert.deepEqual([groupsOf(state).length, ring.body], [2, whole.body], `${across}, ${down} of ${width}`);
+    }
+  }
+});
+
 Deno.test("the servers that stay behind do not jump to a place at which they once were a side", () => {
   const [ids, at] = [names(3), { x: 1, y: 1 }];
   const dropped = afterDrop(new Map([["S1,S2", { x: -2, y: 0 }]]), "S3", at, [ids], [["S1", "S2"], ["S3"]]);

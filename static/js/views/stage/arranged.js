@@ -12,8 +12,10 @@ import { direction, placesOf, seatSpacing, sideKey } from "./places.js";
 import { arrangementsOf, isClear, placeAt } from "./seating.js";
 
 /**
- * The places that a drag has left the servers in, by `partitionKey`.
- * @typedef {ReadonlyMap<string, {dragged: string, places: Map<string, Point>}>} Arranged
+ * The places that a drag has left the servers in. The `moved` ones include the `dragged` one, and any that is off its
+ * seat.
+ * @typedef {{dragged: string, moved: string[], places: Map<string, Point>}} Arrangement
+ * @typedef {ReadonlyMap<string, Arrangement>} Arranged by `partitionKey`
  */
 
 /** How far a dropped server may be from the pointer before all servers become smaller instead, in timer radii. */
@@ -41,7 +43,8 @@ export function arrange(arranged, id, at, { spots, connected }, sides) {
   const others = sides.find((side) => side.includes(id))?.filter((one) => one !== id) ?? [];
   const seat = others.length > 0 && others.every(isSeated) && seats.get(id);
   places.set(id, seat || placeAt(at, { ellipse: connected }));
-  return new Map(arranged).set(partitionKey(sides), { dragged: id, places });
+  const moved = ids.filter((one) => one === id || !isSeated(one));
+  return new Map(arranged).set(partitionKey(sides), { dragged: id, moved, places });
 }
 
 /**
@@ -72,12 +75,12 @@ const fitsInto = (area, sides, main, size) =>
 /**
  * Return the spots of an arrangement in one size, or null if the dragged server has no room without moving another.
  * @param {string[][]} sides
- * @param {{dragged: string, places: Map<string, Point>}} arrangement
+ * @param {Arrangement} arrangement
  * @param {Box} area
  * @param {{size: Size, obstacles: Box[], connected: Ring}} options
  * @returns {Spot[]|null}
  */
-export function seatArranged(sides, { dragged, places }, area, { size, obstacles, connected }) {
+export function seatArranged(sides, { dragged, moved, places }, area, { size, obstacles, connected }) {
   const [origin, { ellipse, timer }] = [{ x: 0, y: 0 }, connected];
   const placeOf = (/** @type {string} */ id) => places.get(id) ?? origin;
   const onStage = (/** @type {Point} */ { x, y }) => ({
@@ -85,12 +88,14 @@ export function seatArranged(sides, { dragged, places }, area, { size, obstacles
     y: ellipse.y + y * ellipse.ry,
   });
   const own = sides.findIndex((side) => side.includes(dragged));
-  // The dragged server's tag may also face inwards, so that it can stay at the edge of the stage.
-  const facing = (/** @type {string} */ id, /** @type {boolean} */ isInwards) =>
-    id === dragged && isInwards ? direction(placeOf(id), origin) : direction(origin, placeOf(id));
-  const taggings = [false, true].flatMap((isInwards) =>
+  // The tags of servers that were dragged, now or earlier, may face inwards, so that they can stay at the stage's edge.
+  const earlier = moved.filter((id) => id !== dragged);
+  const turnings = [[], [dragged], ...earlier.length > 0 ? [earlier, moved] : []];
+  const facing = (/** @type {string} */ id, /** @type {string[]} */ turned) =>
+    turned.includes(id) ? direction(placeOf(id), origin) : direction(origin, placeOf(id));
+  const taggings = turnings.flatMap((turned) =>
     arrangementsOf(
-      sides.map((side) => side.map((id) => ({ id, ...placeOf(id), outwards: facing(id, isInwards) }))),
+      sides.map((side) => side.map((id) => ({ id, ...placeOf(id), outwards: facing(id, turned) }))),
       size,
     )
   ).map(({ tagged, main }) => ({
@@ -118,8 +123,8 @@ export function seatArranged(sides, { dragged, places }, area, { size, obstacles
       .map((at) => ({ spots, main, spot, at, away: distance(at, dropped) }));
   });
   for (const { spots, main, spot, at } of tries.sort((one, two) => one.away - two.away)) {
-    const moved = spots.map((side) => side.map((one) => one === spot ? { ...spot, ...at } : one));
-    if (fitsInto(area, moved, main, size) && isClear(moved, main, area, size, obstacles)) return moved.flat();
+    const tried = spots.map((side) => side.map((one) => one === spot ? { ...spot, ...at } : one));
+    if (fitsInto(area, tried, main, size) && isClear(tried, main, area, size, obstacles)) return tried.flat();
   }
   return null;
 }

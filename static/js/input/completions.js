@@ -107,8 +107,9 @@ function everyLine(state) {
       add(`transfer ${id}`, t("the leader hands over to {id}", { id }));
     }
     if (standing === "learner") add(`promote ${id}`, t("{id} becomes a voter", { id }));
-    if (standing === "outside") add(`add ${id}`, t("{id} joins as a voter and counts immediately", { id }));
-    else {
+    if (standing === "outside") {
+      if (state.servers[id].up) add(`add ${id}`, t("{id} joins as a voter and counts immediately", { id }));
+    } else {
       add(withShutdown(`remove ${id}`), t("{id} leaves the cluster and is then shut down", { id }));
       add(`remove ${id}`, t("{id} leaves the cluster but keeps running", { id }));
     }

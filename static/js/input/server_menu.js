@@ -241,6 +241,8 @@ function membershipItems(id, vm, state) {
   const why = whyNoReconfiguration(state);
   const leader = leaderToAsk(state)?.[1];
   const lags = (leader?.progress[id]?.match_index ?? 0) < (leader?.commit_index ?? 0);
+  const whyNoVote = why ??
+    (state.servers[id].up ? undefined : t("{id} is down and couldn't vote. Restart it first", { id }));
   /** @type {Item} */
   const own = status === "learner"
     ? {
@@ -248,10 +250,10 @@ function membershipItems(id, vm, state) {
       says: t("Promote to voter"),
       key: "V",
       script: `promote ${id}`,
-      why: why ?? (lags ? t("{id} is missing some of the committed entries", { id }) : undefined),
+      why: whyNoVote ?? (lags ? t("{id} is missing some of the committed entries", { id }) : undefined),
     }
     : status === "outside"
-    ? { icon: "check", says: t("Add as a voter immediately"), key: "V", script: `add ${id}`, why }
+    ? { icon: "check", says: t("Add as a voter immediately"), key: "V", script: `add ${id}`, why: whyNoVote }
     : {
       icon: "check",
       says: t("Promote to voter"),

@@ -3,7 +3,7 @@
 /** @import { Send, View, ViewModel } from "../../types/view.js" */
 /** @import { Line } from "./lines.js" */
 
-import { html, render, repeat } from "../../page/html.js";
+import { html, mount, render, repeat } from "../../page/html.js";
 import { isCompactLab, setData } from "../../page/shell.js";
 import { windowIs } from "../../page/window.js";
 import { unbroken } from "../../raft/commands.js";
@@ -194,6 +194,9 @@ export class EventList {
  */
 export function createEventPanel(root, send) {
   root.setAttribute("aria-label", tc("heading", "What happened"));
+  const openTab = () => send({ type: "tab", tab: "why" });
+  const label = t("What happened is in the Why tab");
+  mount(html`<button type="button" class="cause-link in-why-tab" @click="${openTab}">${label}</button>`, root);
   const list = new EventList(root, send);
   return {
     update(vm) {

@@ -32,8 +32,8 @@ const tool = (name, label, does, more) =>
  * @param {ViewModel} vm
  * @returns {{title: string, href?: string}[]}
  */
-function crumbs({ lesson, title, inAssignment, recorded }) {
-  const current = { title: title || lesson?.title || t("Sandbox") };
+function crumbs({ lesson, title, inAssignment, recorded, challenge }) {
+  const current = { title: challenge ? t("Challenge") : title || lesson?.title || t("Sandbox") };
   if (inAssignment?.parents) return [...inAssignment.parents, current];
   if (!lesson || lesson.title === current.title) return [current];
   return [{ title: lesson.title, href: recorded || inAssignment ? undefined : at("/") }, current];

@@ -45,7 +45,9 @@ async def goal_verdict(room: Room, branch: Branch, frame: JudgeGoal) -> GoalVerd
     if (success := await room.answers.get((branch.id, goal, frame.position), work)) is None:
         return verdict
     subject = {"cause_position": success.subject.position, "client": success.subject.client}
-    return verdict.model_copy(update={"harm": success.harm, "has_decision": success.has_decision, **subject})
+    verdict = verdict.model_copy(update={"harm": success.harm, "has_decision": success.has_decision, **subject})
+    room.reached_goals[branch.id] = verdict
+    return verdict
 
 
 async def near_miss_frame(room: Room, branch: Branch, frame: FindNearMiss) -> NearMiss:

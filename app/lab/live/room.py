@@ -27,6 +27,7 @@ from app.common.wire.browser import AnyBrowserFrame
 from app.common.wire.server import (
     Error,
     FailedTest,
+    GoalVerdict,
     PaceNow,
     Replay,
     RoomLimits,
@@ -153,6 +154,8 @@ class Room:
         self.workers = workers or Workers()
         self.shared_runs = SharedRuns()
         self.search: Search | None = None
+        # The latest verdict on each branch in which a challenge's harm was done, for the offline page.
+        self.reached_goals: dict[str, GoalVerdict] = {}
         self.replay: Replay | None = None
         # False if the room began with work that this server has not seen. Nothing done afterwards changes that.
         self.is_signable = True

@@ -4,23 +4,27 @@
 
 import { isUnsafe } from "../raft/properties.js";
 import { statusOf } from "../raft/status.js";
-import { isFreePlay } from "./view_model.js";
 
 /**
  * Return whether harm stays until the user dismisses it. In a lesson, it ends with its step, and the test of a program
- * has its own message.
+ * has its own message. A watcher and an offline page get the same verdict as the user who made the run.
  * @param {Partial<ViewModel>} vm
  */
-export const keepsHarm = (vm) => isFreePlay(vm) && !vm.played && !vm.recorded?.imported;
+export function keepsHarm({ role, lesson, lessonStep, verbs, standing, inAssignment, played, recorded }) {
+  // A figure and a lecture show what somebody else has chosen.
+  const isLed = role !== "control" && (lessonStep || inAssignment);
+  return !(isLed || lesson || verbs || standing || played || recorded?.imported);
+}
 
 /**
  * Return the most important harm after a position, or the one with which a challenge was won.
  * @param {ViewModel} vm
  * @param {number} [after] by default, where the user has last dismissed a harm
  */
-export function verdictOf({ state, challenge, dismissedAt = 0 }, after = dismissedAt) {
+export function verdictOf({ state, challenge, goalVerdict, branch, dismissedAt = 0 }, after = dismissedAt) {
   const harms = state ? statusOf(state).harms.filter(({ position }) => position > after) : [];
-  const { harm: goal, cause_position } = challenge?.success ?? {};
+  const success = challenge?.success ?? (goalVerdict?.branch === branch ? goalVerdict : null);
+  const { harm: goal, cause_position } = success ?? {};
   return harms.find(({ kind, position }) => kind === goal && position === cause_position) ?? harms[0] ?? null;
 }
 

@@ -21,6 +21,7 @@ import { countUpTo, createFold, stepAt } from "../fold.js";
 import { entryAt, lastIndex } from "../logs/model.js";
 import { describeChange } from "../../raft/membership_sentences.js";
 import { changeMarker } from "../../state/unchanged.js";
+import { keepsHarm } from "../../state/verdict.js";
 import { hidesCounts, isFreePlay, isInventing, usesPlainWords } from "../../state/view_model.js";
 import { describeCount, nameEntry } from "./counts.js";
 import { beginIndex, takeStep } from "./news_index.js";
@@ -111,7 +112,7 @@ function describe({ step, followsFailure }, event, run) {
   // Without its count, a read would leave the reply to an earlier request on screen.
   if (event.kind === "ReadRegistered" && run.awaitsAnswer) return t("{id} received a read.", { id: event.server });
   // The stage names the rule.
-  if (step.action?.kind === "rule" && isFreePlay(run) && run.stateAt?.(step.position)?.settings.variant.length) {
+  if (step.action?.kind === "rule" && keepsHarm(run) && run.stateAt?.(step.position)?.settings.variant.length) {
     return t("A rule is broken on purpose.");
   }
   if (isToldAsAction(event, step)) return tellAction(step, run);

@@ -92,14 +92,19 @@ export async function openFile(file, send) {
 }
 
 /**
- * Open a student's saved work, or the traces in an offline page.
+ * Open a student's saved work, or the run in an offline page.
  * @param {File} file
  * @param {Send} send
  */
 async function openPage(file, send) {
   const failed = (/** @type {string} */ says) => send({ type: "toast", says: `${file.name}: ${says}` });
   const work = await openWorkFile(file, failed);
-  if (work) send({ type: "open_work", file: work, failed });
+  if (!work) return;
+  const { run } = work;
+  const openRun = run && (() => send({ type: "open", wanted: { trace: run.trace }, failed }));
+  // A lesson's page may have work to restore. If this lab doesn't have the lesson, the run still opens.
+  if (openRun && !run.hasLesson) openRun();
+  else send({ type: "open_work", file: work, failed: openRun ?? failed });
 }
 
 /**

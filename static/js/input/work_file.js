@@ -9,7 +9,8 @@ const RECORDING = /<script type="text\/plain" id="recording">([A-Za-z0-9+/=\s]+)
 const MAX_PAGE_BYTES = 32 * MIB;
 const MAX_UNPACKED_BYTES = 128 * MIB;
 
-/** @typedef {{name: string, traces: string[], attempts?: unknown, notes?: string}} WorkFile */
+/** @typedef {{trace: string, hasLesson: boolean}} PageRun the branch that an offline page shows */
+/** @typedef {{name: string, traces: string[], attempts?: unknown, notes?: string, run?: PageRun}} WorkFile */
 
 /** @param {string} head the beginning of a file */
 export const isPage = (head) => /^\s*<!doctype html/i.test(head);
@@ -27,9 +28,12 @@ export async function readWorkFile(page) {
     const lines = (await (await decompress(new Blob([packed]), MAX_UNPACKED_BYTES)).text()).split("\n");
     const files = lines.filter((line) => line.startsWith('{"type":"file"')).map((line) => JSON.parse(line));
     const traces = files.flatMap(({ format, text }) => format === "trace" ? String(text) : []);
+    const welcome = JSON.parse(lines.find((line) => line.startsWith('{"type":"welcome"')) ?? "{}");
+    const shown = files.find(({ format, branch }) => format === "trace" && branch === welcome.branch);
     return {
       name,
       traces,
+      ...shown && { run: { trace: String(shown.text), hasLesson: Boolean(welcome.lesson) } },
       attempts: JSON.parse(files.find(({ format }) => format === "attempts")?.text ?? "{}").attempts,
       notes: files.find(({ format }) => format === "notes")?.text,
     };

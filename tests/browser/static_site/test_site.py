@@ -296,6 +296,12 @@ def test_a_run_is_saved_in_every_form_and_shared_as_a_link(page, host, tmp_path)
     expect(page.get_by_text("Replay verified")).to_be_visible()
     Stage(lab).act(leader.id, "Write here")
     expect(lab.outcome("x = 1")).to_contain_text(leader.id)
+    page.locator("#top").get_by_role("button", name="Save or share").click()
+    with page.expect_file_chooser() as chooser:
+        page.get_by_role("menuitem", name="Open a file").click()
+    with page.expect_event("load"):
+        chooser.value.set_files(offline)
+    assert lab.leader() == leader
     lab.open(offline.as_uri())
 
 

@@ -101,6 +101,8 @@ class Show:
         return f"show {SERVER_NAMES[self.server]}" if self.server != NOBODY else "show"
 
 
+Query: TypeAlias = Expect | Watch | Show
+"""The actions that only check or show state."""
 Action: TypeAlias = "Intervention | StepOn | RunFor | RunUntil | Settle | Expect | Watch | Show"
 
 
@@ -121,5 +123,5 @@ class Script:
 
     @property
     def doings(self) -> list[Action]:
-        """The actions that affect the run, without those that only check or show state."""
-        return [each.action for each in self.directives if not isinstance(each.action, Expect | Watch | Show)]
+        """The actions that affect the run, without the queries."""
+        return [each.action for each in self.directives if not isinstance(each.action, Query)]

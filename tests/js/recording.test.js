@@ -255,7 +255,7 @@ Deno.test("menus keep only read-only items, and open questions do not block play
 
 Deno.test("the files in a recording can be saved", async () => {
   const { lab } = openTestLab();
-  const { href, name } = lab.source.file("script", "main");
+  const { href, name } = lab.source.file("script", { branch: "main" });
   assert.equal(name, "story.raft");
   assert.equal(await (await fetch(href)).text(), "cluster S1 S2 S3\n");
 });

@@ -234,7 +234,10 @@ Deno.test("the room, key, lesson and scenario are parsed from the URL", () => {
     lesson: "the-raft-algorithm",
     scenario: "an-election",
   });
-  assert.equal(downloadUrl({ room: "abc", key: "k" }, "trace", "main"), "/api/rooms/abc/trace?key=k&branch=main");
+  assert.equal(
+    downloadUrl({ room: "abc", key: "k" }, "trace", { branch: "main" }),
+    "/api/rooms/abc/trace?key=k&branch=main",
+  );
 });
 
 Deno.test("a cancelled request gets no reply, and one that has its reply is not cancelled", () =>

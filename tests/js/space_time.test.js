@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { CompareFrame, GAP } from "../../static/js/views/spacetime/compare_frame.js";
-import { firstDifference, interestingIn, sharedSteps } from "../../static/js/views/spacetime/compare.js";
+import { firstDifference, sharedSteps } from "../../static/js/state/comparison.js";
+import { interestingIn } from "../../static/js/views/spacetime/comparison.js";
 import { sceneOfBoth } from "../../static/js/views/spacetime/comparison.js";
 import { carries, coneOf, holds } from "../../static/js/views/spacetime/cone.js";
 import { Frame } from "../../static/js/views/spacetime/frame.js";

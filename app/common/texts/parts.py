@@ -11,7 +11,6 @@ class Parts(Texts):
     syntax_error = Text("syntax error")
     system_error = Text("system error {code}")
     edge_only = Text("{directive} lets time pass, which is possible only at the live edge")
-    does_not_hold = Text("{predicate} doesn't hold here")
     forked = Text("You changed what happens after {seconds} s. This new run is branch {name}, and the old run is kept.")
     roster_unreadable = Text("the roster can't be read: {reason}")
     the_sandbox = Text("the sandbox")

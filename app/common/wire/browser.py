@@ -10,7 +10,7 @@ from pydantic import BaseModel, ConfigDict, Field, TypeAdapter, ValidationError
 
 from app.common.errors import RequestError
 from app.common.texts import Errors, FieldValues, Legal, Locations, Parts
-from app.common.wire.fields import OPTIONAL
+from app.common.wire.fields import OMITTED, OPTIONAL
 from app.common.wire.validation import invalid_field
 
 MIN_SPEED: Final = 0.1
@@ -37,6 +37,7 @@ class Intervene(BrowserFrame):
     and the new branch replaces the old one. A line that lets time pass stops at a violation, unless it `is_whole`.
 
     The lines in `then` follow at the same simulated time, up to the first that lets time pass or would be refused.
+    A line that changes nothing may be about the end of a `preview`, which is the JSON text of that request.
     """
 
     type: Literal["intervene"]
@@ -47,6 +48,7 @@ class Intervene(BrowserFrame):
     shown_us: int | None = Field(default=None, ge=0)
     is_whole: bool = OPTIONAL
     then: list[Line] = OPTIONAL
+    preview: str = OMITTED
 
 
 class Act(BrowserFrame):

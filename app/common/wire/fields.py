@@ -10,6 +10,8 @@ from pydantic import Field
 
 OPTIONAL: Final[Any] = Field(default_factory=NoneType)
 """The default of a key that the server may omit. Keys with any other default are always sent."""
+OMITTED: Final[Any] = Field(default_factory=NoneType, exclude_if=lambda value: value is None)
+"""The same for a key that a model leaves out, where `OPTIONAL` would be encoded as null."""
 
 
 @dataclass(frozen=True)

@@ -8,7 +8,7 @@ import orjson
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 
 from app.common.wire.diagnosis import Cure, ElectionChance, QuorumAttempt
-from app.common.wire.fields import OPTIONAL, Shape
+from app.common.wire.fields import OMITTED, OPTIONAL, Shape
 from app.common.wire.state import Document, Said, State
 from app.common.wire.step import Committed, Lamps, Step
 from raft_core import ENGINE_VERSION
@@ -224,23 +224,30 @@ class Accepted(ServerFrame):
     """The reply to a successful request, with the branch and its last position afterwards.
 
     `followed` is the number of an intervention's lines in `then` that were applied too.
+    A line of script that changes nothing is answered in `says` and `lines`. Its `position` is the one it is about.
     """
 
     type: Literal["accepted"] = "accepted"
     request: int
     branch: str
     position: int
-    followed: int = OPTIONAL
+    followed: int = OMITTED
+    says: str = OMITTED
+    lines: list[str] = OMITTED
 
 
 class Refused(ServerFrame):
-    """The cluster refused an action: the rule, the reason, and the section of the paper."""
+    """The cluster refused an action: the rule, the reason, and the section of the paper.
+
+    If a predicate doesn't have the value that a line claims, `lines` has the values of its names.
+    """
 
     type: Literal["refused"] = "refused"
     request: int
     rule: str
     says: str
     section: str | None = None
+    lines: list[str] = OMITTED
 
 
 class Error(ServerFrame):

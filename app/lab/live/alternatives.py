@@ -14,6 +14,7 @@ from app.common.texts import Errors
 from app.common.wire.browser import Preview, WhatIf
 from app.lab.live import branching
 from app.lab.live.answers import list_answers, run_of
+from app.lab.live.branching import check_position
 from app.lab.live.broadcast import keyframe_document
 from app.lab.live.commits import Commits
 from app.lab.live.directives import run_directive
@@ -35,13 +36,7 @@ STEPS_PER_SLICE: Final = 25
 
 async def preview_frame(room: Room, branch: Branch, frame: Preview, words: Words) -> str:
     """Return the encoded `other_run` frame. The room does not change, so a lesson judges nothing of that run."""
-    guide = room.guide
-    # A step often asks how the run of the step before would go with another rule.
-    if guide is not None and awaits_answer(guide.progress(branch)):
-        raise RequestError("question_open", Errors.answer_before_other_run())
-    # Playing on could show the outcome of a prediction that is still to come.
-    looks_ahead = guide is None or all(guide.progress(branch).answer_to(each.id) for each in guide.scenario.questions)
-    key, answer, other = await _play(room, branch, frame, looks_ahead=looks_ahead, is_whole=False)
+    key, answer, other = await play_preview(room, branch, frame)
     t, end = words_for(run_of(room, branch), answer, words), end_keyframe(other.run)
     notes = " ".join(map(t, other.notes))
     reply = {"type": "other_run", "request": frame.request, "says": t(other.says), "notes": notes, "end": end}
@@ -49,6 +44,17 @@ async def preview_frame(room: Room, branch: Branch, frame: Preview, words: Words
         playback = await room.answers.get((key, "playback"), _encode_playback(other.run, other.decision.position))
         reply["playback"] = playback | {"says": t(other.decision.says)}
     return orjson.dumps(reply).decode()
+
+
+async def play_preview(room: Room, branch: Branch, frame: Preview) -> tuple[Hashable, WhyAnswer, Alternative]:
+    """Return a previewed run with its cache key and its answer. Raises RequestError if it would answer a question."""
+    guide = room.guide
+    # A step often asks how the run of the step before would go with another rule.
+    if guide is not None and awaits_answer(guide.progress(branch)):
+        raise RequestError("question_open", Errors.answer_before_other_run())
+    # Playing on could show the outcome of a prediction that is still to come.
+    looks_ahead = guide is None or all(guide.progress(branch).answer_to(each.id) for each in guide.scenario.questions)
+    return await _play(room, branch, frame, looks_ahead=looks_ahead, is_whole=False)
 
 
 def end_keyframe(run: Run) -> dict[str, object]:
@@ -114,6 +120,7 @@ async def _play(
 ) -> tuple[Hashable, WhyAnswer, Alternative]:
     """Return the other run with its cache key and its answer. Raises RequestError unless that names the change."""
     subject, change = subject_of(frame), Counterfactual(frame.action, frame.with_raft)
+    check_position(branch, max(frame.position, frame.now))
     run, answers = run_of(room, branch), (await list_answers(room, branch, subject))[frame.answer :]
     if not answers or not change.fits(answers[0]):
         raise RequestError("unknown_action", Errors.not_a_cause(frame.action), where="action")

@@ -118,3 +118,10 @@ def _activate(room: Room, branch: Branch, because: str | None) -> None:
         room.broadcast.post(room.guide.goals(branch), "goals", for_newcomers=True)
         for question in room.guide.enter(branch):
             room.tell_question(question)
+
+
+def check_position(branch: Branch, position: int) -> None:
+    """Raise RequestError if the branch has not reached the position."""
+    if position > branch.last_position:
+        says = Errors.position_not_reached(branch=branch.id, position=position)
+        raise RequestError("unknown_position", says, where="position", legal=Legal.positions(branch.last_position))

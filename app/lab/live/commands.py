@@ -42,10 +42,11 @@ from app.common.wire.server import Accepted, Alternative, Refused, ServerFrame
 from app.lab.live import branching
 from app.lab.live.alternatives import keep_alternative, preview_frame
 from app.lab.live.answers import describe_answers, is_withheld, name_deciders
+from app.lab.live.branching import check_position
 from app.lab.live.challenges import goal_verdict, near_miss_frame
 from app.lab.live.counterexample_search import CounterexampleSearch, plan_for
 from app.lab.live.diagnosis import diagnosis_frame
-from app.lab.live.directives import check_due, count_steps, evaluate, run_directive
+from app.lab.live.directives import check_due, count_steps, run_directive
 from app.lab.live.lesson_actions import (
     act_of,
     end_of_test,
@@ -55,10 +56,12 @@ from app.lab.live.lesson_actions import (
     play_turn,
     schedule_lab_moves,
 )
+from app.lab.live.queries import answer_query
 from app.lab.live.questions import add_earlier_answers, check_question, submit_answer
 from app.lab.live.read_only import check_writable
 from app.lab.live.refusal_texts import refused_frame
 from app.lab.live.room import Room
+from app.lab.live.shown_run import find_shown_run
 from app.lab.live.step_opening import Openings, find_step, open_step, pass_question
 from app.lab.live.timing import keep_moved_run, moved_run_frame, timing_frame
 from app.lab.live.viewer import Viewer
@@ -68,8 +71,8 @@ from app.learning.explain.why import explain, list_chain
 from app.learning.lessons.acts import is_no_op
 from app.learning.lessons.designing import WHO
 from app.learning.lessons.lab_moves import LAB_MOVES
-from raft_core.script import Expect, ScriptError, parse_directive
-from raft_core.script.directive import Action
+from raft_core.script import ScriptError, parse_directive
+from raft_core.script.directive import Action, Query
 from raft_core.sim.intervention import Intervention, Refusal
 from raft_core.sim.timeline import Branch
 
@@ -143,8 +146,8 @@ async def _answer_to(room: Room, viewer: Viewer, frame: Asking) -> ServerFrame |
     match frame:
         case Intervene():
             reply = await intervene(room, viewer, frame)
-            # A line that lets time pass is not a move, so no turn follows it.
-            if isinstance(reply, Accepted) and frame.directive.partition(" ")[0] not in ("run", "step", "settle"):
+            # A query or a line that lets time pass is not a move, so no turn follows it.
+            if isinstance(reply, Accepted) and isinstance(_parse(frame.directive), Intervention):
                 play_turn(room)
             return reply
         case Act():
@@ -195,6 +198,8 @@ async def intervene(room: Room, viewer: Viewer, frame: Intervene) -> ServerFrame
     action = _parse(frame.directive)
     if not isinstance(action, Intervention):
         await room.give_way()
+    if isinstance(action, Query):
+        return await _ask(room, viewer, frame, action)
     async with room.writing():
         room.check_steps()
         if not isinstance(action, Intervention):
@@ -202,7 +207,7 @@ async def intervene(room: Room, viewer: Viewer, frame: Intervene) -> ServerFrame
         branch = room.broadcast.stream(frame.branch).branch
         position = branch.last_position if frame.position is None else frame.position
         check_position(branch, position)
-        refusal = await _refusal(room, branch, position, action)
+        refusal = _refusal(room, branch, position, action)
         if refusal is not None:
             room.metrics.interventions.labels("refused").inc()
             if branch is room.branch and position == branch.last_position:
@@ -243,6 +248,16 @@ async def _finish_gesture(room: Room, branch: Branch, lines: list[str]) -> int:
             return count
         await run_directive(room, branch, action)
     return len(lines)
+
+
+async def _ask(room: Room, viewer: Viewer, frame: Intervene, query: Query) -> ServerFrame:
+    """Answer a query about the run on the screen, unless that could give away the answer to an open question."""
+    check_question(room)
+    run = (await find_shown_run(room, frame.branch, frame.preview)).run
+    async with room.writing():
+        position = run.branch.last_position if frame.preview or frame.position is None else frame.position
+        check_position(run.branch, position)
+        return await answer_query(room, run, position, query, frame.request, viewer.words)
 
 
 async def act(room: Room, viewer: Viewer, frame: Act) -> ServerFrame:
@@ -468,8 +483,6 @@ async def what_if(
     if isinstance(frame, PreviewMove):
         return await moved_run_frame(room, branch, frame, viewer.words)
     _check_rate(room, viewer)
-    if not isinstance(frame, MoveAction):
-        check_position(branch, max(frame.position, frame.now))
     if isinstance(frame, Preview):
         return await preview_frame(room, branch, frame, viewer.words)
     room.clock.pause()
@@ -498,13 +511,6 @@ async def judge_goal(room: Room, frame: JudgeGoal | FindNearMiss) -> ServerFrame
     return await goal_verdict(room, branch, frame)
 
 
-def check_position(branch: Branch, position: int) -> None:
-    """Raise RequestError if the branch has not reached the position."""
-    if position > branch.last_position:
-        says = Errors.position_not_reached(branch=branch.id, position=position)
-        raise RequestError("unknown_position", says, where="position", legal=Legal.positions(branch.last_position))
-
-
 def _check_rate(room: Room, viewer: Viewer) -> None:
     if not viewer.rate.take():
         raise RequestError(
@@ -522,7 +528,7 @@ def _parse(line: str) -> Action:
         raise RequestError("bad_directive", says, where=where, legal=error.legal) from None
 
 
-async def _refusal(room: Room, branch: Branch, position: int, action: Action) -> Refusal | None:
+def _refusal(room: Room, branch: Branch, position: int, action: Action) -> Refusal | None:
     """Return the reason why an action cannot run at a position, or None if it can.
 
     Interventions check their own preconditions. Other actions run only at the end of a branch.
@@ -531,7 +537,4 @@ async def _refusal(room: Room, branch: Branch, position: int, action: Action) ->
         return action.refusal(room.session.timeline.world(branch, position))
     if position < branch.last_position:
         return Refusal("edge_only", Parts.edge_only(action.directive))
-    if isinstance(action, Expect):
-        holds = await evaluate(room, branch, action.predicate)
-        return None if holds else Refusal("expect", Parts.does_not_hold(action.predicate.text))
     return None

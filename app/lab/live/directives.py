@@ -10,7 +10,7 @@ from app.common.languages import ENGLISH, Words
 from app.common.texts import Errors, Legal, Parts
 from app.lab.live.room import SLICE_S, Room
 from app.lab.saving.records import DirectiveRun
-from raft_core.script import Expect, Predicate, RunFor, RunUntil, Settle, View
+from raft_core.script import Predicate, RunFor, RunUntil, Settle, View
 from raft_core.script import StepOn as StepDirective
 from raft_core.script.directive import Action
 from raft_core.script.predicate.outlook import TRIALS
@@ -25,7 +25,7 @@ WHO: Final = "learner"
 async def run_directive(room: Room, branch: Branch, action: Action, who: str = WHO) -> None:
     """Run one directive on the active branch. The caller must hold the write lock.
 
-    A refused directive changes nothing.
+    A refused directive changes nothing, and neither does a query.
     """
     session = room.session
     match action:
@@ -46,16 +46,10 @@ async def run_directive(room: Room, branch: Branch, action: Action, who: str = W
             await room.run(branch.now_us + duration_us, _never)
         case RunUntil(predicate=predicate, within_us=within_us):
             await _run_until(room, branch, predicate, branch.now_us + within_us)
-        case Expect():
-            pass
-        case _:
-            says = Errors.only_in_script_files(action.directive)
-            raise RequestError("not_here", says, where="directive", legal=Legal.an_action())
 
 
-async def evaluate(room: Room, branch: Branch, predicate: Predicate) -> bool:
-    """Return whether a predicate holds at the end of a branch, running its trials in slices. Hold the write lock."""
-    view = View(room.session.world(branch), room.session.checks(branch))
+async def evaluate(room: Room, view: View, predicate: Predicate) -> bool:
+    """Return whether a predicate holds, running its trials in slices. The caller must hold the write lock."""
     for name in list_trials(predicate):
         deadline, holds = 0.0, True
         for holds in TRIALS[name](view.world):
@@ -84,7 +78,7 @@ async def _run_until(room: Room, branch: Branch, predicate: Predicate, until_us:
         asked_at = step.position
         return has_trials or predicate.holds(View(session.world(branch), session.checks(branch)))
 
-    while not await evaluate(room, branch, predicate):
+    while not await evaluate(room, View(session.world(branch), session.checks(branch)), predicate):
         # A violation or a question stops the run without asking `stops`, and ends it.
         if not await room.run(until_us, stops) or asked_at != branch.last_position:
             return

@@ -59,11 +59,20 @@ WITHOUT_ROOM: Final = {
     """,
     "room/actions/other_run.js": """
         export const followOtherRun = () => {}; export const receiveOtherRun = null;
+        export const keepPreview = () => {};
         export const keepOtherRun = null; export const playOtherRun = null; export const showOtherRun = () => {};
     """,
     "state/timing.js": """
         export const mayMove = () => false; export const previewedEnd = () => {}; export const ownMove = null;
     """,
+    "state/other_run.js": """
+        export const withOtherRun = (vm) => vm; export const shownRun = ({ playhead }) => ({ branch: playhead.branch });
+        export const openOtherRun = () => null; export const shownEnd = () => {}; export const isSameChange = null;
+    """,
+    "views/stage/arranged.js": """
+        export const partitionKey = String; export const arrange = null; export const seatArranged = null;
+    """,
+    "views/stage/drag.js": "export const dropAt = null;",
     "views/timing/link.js": "export const timingLink = null;",
     "views/palette.js": "export const createPalette = () => ({ open() {}, update() {} });",
 }

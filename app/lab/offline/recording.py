@@ -16,6 +16,7 @@ from app.learning.lessons import AnswerRefused, Answers, Lesson, Progress, Scena
 from app.learning.lessons.document import asked_questions, figures_document, goals_document, question_document
 from app.learning.lessons.recorded import RecordedAnswers
 from app.learning.lessons.spoilers import Spoilers
+from raft_core.analysis.reruns.run import Run
 from raft_core.check import Checks
 from raft_core.script import View
 from raft_core.sim.scenario import Scenario as Setup
@@ -97,6 +98,8 @@ def recording_of_room(room: Room, shown: str, words: Words = ENGLISH) -> Recordi
         for branch in room.session.timeline.branches.values()
     ]
     notices = {kind: notice.text for kind, notice in room.broadcast.notices.items() if notice.for_newcomers}
+    if verdict := room.reached_goals.get(shown):
+        notices["goal_verdict"] = verdict.encode()
     lesson = None
     if (guide := room.guide) is not None:
         spoilers = Spoilers.find(guide.scenario, guide.visited.shown_outcomes(), guide.farthest_step)
@@ -117,6 +120,13 @@ def recording_of_room(room: Room, shown: str, words: Words = ENGLISH) -> Recordi
             if not is_withheld(room, each, each.last_position)
         ],
     )
+
+
+def recording_of_preview(room: Room, run: Run, words: Words) -> Recording:
+    """Take a snapshot of a previewed run as the only branch, without the room's lesson."""
+    timeline, branch = run.session.timeline, run.branch
+    strand = BranchRecording(MAIN, MAIN, None, 0, timeline.recorded(branch), branch.last_position, branch.now_us)
+    return Recording(timeline.scenario, [strand], MAIN, room.title, room.id, words=words, answered=[MAIN])
 
 
 def _with_titles(frame: Goals, scenario: Scenario) -> Goals:

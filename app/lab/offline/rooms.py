@@ -11,10 +11,12 @@ from app.common.languages import ENGLISH, Words
 from app.common.security import Signer
 from app.common.texts import Errors, Legal
 from app.common.workers import Workers
+from app.lab.live.recording import header_of
 from app.lab.live.room import Room
 from app.lab.offline.export import LONGEST, page_of_room
-from app.lab.offline.recording import Recording, recording_of_room
-from raft_core.sim.timeline import Branch
+from app.lab.offline.recording import Recording, recording_of_preview, recording_of_room
+from raft_core.analysis.reruns.run import Run
+from raft_core.sim.timeline import MAIN, Branch
 from raft_core.trace.record import Extras, Header
 
 
@@ -35,16 +37,26 @@ class RoomPages:
         is_public = workers.visitor is not None
         async with nullcontext() if is_public else self._class_lock:
             recording = recording_of_room(room, shown.id, words)
-            if recording.steps > LONGEST:
-                says = Errors.too_long_for_page(f"{recording.steps:,}")
-                legal = Legal.most_steps_of_page(f"{LONGEST:,}")
-                raise RequestError("too_long", says, where="branch", legal=legal, status=413)
+            _check_length(recording)
             key, job = self._latest.get(is_public, (None, None))
             if job is None or key != _cache_key(recording) or (job.done() and (job.cancelled() or job.exception())):
                 traces = {branch.id: _trace_header(room, branch) for branch in room.session.timeline.branches.values()}
                 job = workers.submit(_build, recording, traces, self._signer if room.is_signable else None)
                 self._latest[is_public] = _cache_key(recording), job
             return await asyncio.shield(job)
+
+    async def preview_page(self, workers: Workers, room: Room, run: Run, words: Words) -> bytes:
+        """Return a page with only a previewed run. Raises RequestError if it is too long."""
+        recording = recording_of_preview(room, run, words)
+        _check_length(recording)
+        async with nullcontext() if workers.visitor is not None else self._class_lock:
+            return await workers.submit(_build, recording, {MAIN: (header_of(room.id, ""), Extras())}, None)
+
+
+def _check_length(recording: Recording) -> None:
+    if recording.steps > LONGEST:
+        says = Errors.too_long_for_page(f"{recording.steps:,}")
+        raise RequestError("too_long", says, where="branch", legal=Legal.most_steps_of_page(f"{LONGEST:,}"), status=413)
 
 
 def _build(recording: Recording, traces: Mapping[str, tuple[Header, Extras]], signer: Signer | None) -> bytes:

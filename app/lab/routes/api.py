@@ -20,6 +20,7 @@ from app.lab.live.opening import OpenRoomRequest, open_room
 from app.lab.live.own_work import entries_to_hand_in
 from app.lab.live.recording import script_in_slices, sign
 from app.lab.live.room import Room
+from app.lab.live.shown_run import ShownRun, find_shown_run
 from app.lab.live.turns import wait_for_turn
 from app.lab.offline.rooms import RoomPages
 from app.lab.routes.bodies import parse_body
@@ -147,7 +148,7 @@ def reading_router(context: LabContext) -> APIRouter:
 
 
 def downloads_router(context: LabContext) -> APIRouter:
-    """Create the routes that download a room's branch in various formats."""
+    """Create the routes that download a room's branch, or a `preview` of another run, in various formats."""
     downloads = JobLimit(context.settings.max_jobs)
 
     async def admit(request: Request, room_id: str, key: str = "") -> AsyncIterator[None]:
@@ -161,13 +162,16 @@ def downloads_router(context: LabContext) -> APIRouter:
     pages = RoomPages(context.signer)
 
     @router.get("/api/rooms/{room_id}/trace")
-    async def trace(room_id: str, key: str = "", branch: str | None = None) -> Response:
+    async def trace(room_id: str, key: str = "", branch: str | None = None, preview: str = "") -> Response:
         """Download the trace of a branch."""
-        room, found = _replayable_branch(context, room_id, key, branch)
-        guide = room.guide
-        extras = guide.extras(found) if guide is not None else Extras()
-        text = await _signed_trace_of(context, room, found, extras)
-        return _download(text, f"{_stem(room, found)}.trace.jsonl", "application/x-ndjson")
+        shown = await _find_run(context, room_id, key, branch, preview)
+        room, found = shown.room, shown.run.branch
+        if shown.is_preview:
+            text = await shown.trace()
+        else:
+            _check_replayable(room)
+            text = await _signed_trace_of(context, room, found, room.guide.extras(found) if room.guide else Extras())
+        return _download(text, f"{shown.stem}.trace.jsonl", "application/x-ndjson")
 
     @router.get("/api/rooms/{room_id}/work")
     async def work(room_id: str, key: str = "") -> JSONResponse:
@@ -178,56 +182,66 @@ def downloads_router(context: LabContext) -> APIRouter:
         return JSONResponse({"traces": traces}, headers={"Cache-Control": "no-store"})
 
     @router.get("/api/rooms/{room_id}/script")
-    async def script(room_id: str, key: str = "", branch: str | None = None) -> Response:
+    async def script(room_id: str, key: str = "", branch: str | None = None, preview: str = "") -> Response:
         """Download a branch as a Raft script."""
-        room, found = _branch(context, room_id, key, branch)
-        text = await script_in_slices(room.session, found, wait_for_turn)
-        return _download(text, f"{_stem(room, found)}.raft", "text/plain")
+        shown = await _find_run(context, room_id, key, branch, preview)
+        text = await script_in_slices(shown.run.session, shown.run.branch, wait_for_turn)
+        return _download(text, f"{shown.stem}.raft", "text/plain")
 
     @router.get("/api/rooms/{room_id}/log")
     async def log(room_id: str, key: str = "", branch: str | None = None) -> Response:
         """Download the log of a student's program on a branch. The lab and `import` can open it."""
-        room, found = _branch(context, room_id, key, branch)
-        if room.processes is None:
+        shown = await _find_run(context, room_id, key, branch)
+        if shown.room.processes is None:
             says = Errors.no_program_here()
             raise RequestError("not_played", says, where="room", legal=Legal.the_trace(), status=409)
-        return _download(await _log_of(room, found), f"{_stem(room, found)}.jsonl", "application/x-ndjson")
+        return _download(await _log_of(shown), f"{shown.stem}.jsonl", "application/x-ndjson")
 
     @router.get("/api/rooms/{room_id}/scenario")
-    async def scenario(request: Request, room_id: str, key: str = "", branch: str | None = None) -> Response:
+    async def scenario(
+        request: Request, room_id: str, key: str = "", branch: str | None = None, preview: str = ""
+    ) -> Response:
         """Download a branch as a ZIP archive of lesson scenario files."""
-        room, found = _replayable_branch(context, room_id, key, branch)
-        text = await _trace_of(room, found)
-        archive = await _workers_for(context, request, room).submit(scenario_archive, text, RECORDED)
-        return _download(archive, f"{_stem(room, found)}.zip", "application/zip")
+        shown = await _find_run(context, room_id, key, branch, preview)
+        _check_replayable(shown.room)
+        archive = await _workers_for(context, request, shown.room).submit(
+            scenario_archive, await shown.trace(), RECORDED
+        )
+        return _download(archive, f"{shown.stem}.zip", "application/zip")
 
     @router.get("/api/rooms/{room_id}/offline")
-    async def offline(request: Request, room_id: str, key: str = "", branch: str | None = None) -> Response:
+    async def offline(
+        request: Request, room_id: str, key: str = "", branch: str | None = None, preview: str = ""
+    ) -> Response:
         """Download the room, with all its branches, as an offline page."""
-        room, found = _branch(context, room_id, key, branch)
+        shown = await _find_run(context, room_id, key, branch, preview)
+        room, workers, words = shown.room, _workers_for(context, request, shown.room), context.words(request)
+        page: str | bytes
         if room.processes is not None:
             # The static site's lab has no such rooms, and so need not download the readers of logs.
             from app.lab.offline.imported_log import page_of_played
 
-            page = await _workers_for(context, request, room).submit(
-                page_of_played, await _log_of(room, found), room.title
-            )
-            return _download(page, f"{_stem(room, found)}.html", "text/html")
-        content = await pages.page(_workers_for(context, request, room), room, found, context.words(request))
-        return _download(content, f"{_stem(room, found)}.html", "text/html")
+            page = await workers.submit(page_of_played, await _log_of(shown), room.title)
+        elif shown.is_preview:
+            page = await pages.preview_page(workers, room, shown.run, words)
+        else:
+            page = await pages.page(workers, room, shown.run.branch, words)
+        return _download(page, f"{shown.stem}.html", "text/html")
 
     @router.get("/api/rooms/{room_id}/export/{form}")
-    async def export(request: Request, room_id: str, form: str, key: str = "", branch: str | None = None) -> Response:
+    async def export(
+        request: Request, room_id: str, form: str, key: str = "", branch: str | None = None, preview: str = ""
+    ) -> Response:
         """Download a branch in another tool's format."""
-        room, found = _replayable_branch(context, room_id, key, branch)
+        shown = await _find_run(context, room_id, key, branch, preview)
+        _check_replayable(shown.room)
         if form not in FORMS:
             says = Errors.no_such_format(repr(form))
             raise RequestError("unknown_form", says, where="form", legal=list(FORMS), status=404)
-        text = await _trace_of(room, found)
         ending, media_type = kind_of(form)
         return _download(
-            await _workers_for(context, request, room).submit(exported, text, form),
-            _stem(room, found) + ending,
+            await _workers_for(context, request, shown.room).submit(exported, await shown.trace(), form),
+            shown.stem + ending,
             media_type,
         )
 
@@ -252,19 +266,16 @@ def _check_rate(openings: TokenBucket, request: Request) -> None:
         raise too_many("openings_limit", says, Legal.most_rooms_a_minute(openings.most), wait_s)
 
 
-def _branch(context: LabContext, room_id: str, key: str, branch: str | None) -> tuple[Room, Branch]:
+async def _find_run(context: LabContext, room_id: str, key: str, branch: str | None, preview: str = "") -> ShownRun:
     room, _ = context.rooms.admit(room_id, key)
-    stream = room.broadcast.stream(branch) if branch is not None else room.broadcast.active
-    return room, stream.branch
+    return await find_shown_run(room, branch, preview)
 
 
-def _replayable_branch(context: LabContext, room_id: str, key: str, branch: str | None) -> tuple[Room, Branch]:
-    """Return a room and a replayable branch. Raises RequestError if an external program runs the servers."""
-    room, found = _branch(context, room_id, key, branch)
+def _check_replayable(room: Room) -> None:
+    """Raise RequestError if an external program runs the servers."""
     if room.processes is not None:
         says = Errors.played_by_program()
         raise RequestError("played", says, where="room", legal=["script", "log", "offline"], status=409)
-    return room, found
 
 
 def _workers_for(context: LabContext, request: Request, room: Room) -> Workers:
@@ -272,22 +283,15 @@ def _workers_for(context: LabContext, request: Request, room: Room) -> Workers:
     return context.workers.for_visitor(address_of(request) if room.owner is None else None)
 
 
-async def _trace_of(room: Room, branch: Branch, extras: Extras | None = None) -> str:
-    return await room.trace(branch, room.header(branch), extras, wait_for_turn)
-
-
 async def _signed_trace_of(context: LabContext, room: Room, branch: Branch, extras: Extras) -> str:
     """Return a branch's trace, with a signature if the server has seen all of the room's work."""
-    return sign(await _trace_of(room, branch, extras), context.signer if room.is_signable else None)
+    text = await room.trace(branch, room.header(branch), extras, wait_for_turn)
+    return sign(text, context.signer if room.is_signable else None)
 
 
-async def _log_of(room: Room, branch: Branch) -> str:
-    async with room.writing():
-        return await asyncio.to_thread(log_of, room.session.timeline, branch)
-
-
-def _stem(room: Room, branch: Branch) -> str:
-    return f"orbital-raft-{room.id[:6]}-{branch.id}"
+async def _log_of(shown: ShownRun) -> str:
+    async with shown.room.writing():
+        return await asyncio.to_thread(log_of, shown.run.session.timeline, shown.run.branch)
 
 
 def _download(content: str | bytes, name: str, media_type: str) -> Response:

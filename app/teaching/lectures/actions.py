@@ -10,7 +10,7 @@ from app.common.languages import Words
 from app.common.texts import ClassRoles, Errors, Legal
 from app.common.wire.lectures import Head, LectureOver, Role, Seat, Split
 from app.common.wire.server import Error
-from app.lab.live.commands import check_position
+from app.lab.live.branching import check_position
 from app.lab.live.room import Room
 from app.storage import Record
 from app.teaching.lectures import documents

@@ -133,7 +133,7 @@ const roomOf = (seat, attending) => (lab, listeners) => {
     connect: () => socket.connect(),
     retry: () => socket.retry(),
     send: (frame) => socket.send(frame),
-    file: (format, branch) => ({ href: downloadUrl(seat, format, branch), name: "" }),
+    file: (format, run) => ({ href: downloadUrl(seat, format, run), name: "" }),
     begins: seat.at ?? null,
     pageActions: {
       copyScript,

@@ -35,7 +35,7 @@ export function roomSource(seat, lab, listeners) {
     connect: () => socket.connect(),
     retry: () => socket.retry(),
     send: (frame) => socket.send(frame),
-    file: (format, branch) => ({ href: downloadUrl(seat, format, branch), name: "" }),
+    file: (format, run) => ({ href: downloadUrl(seat, format, run), name: "" }),
     begins: seat.at ?? null,
     pageActions: null,
   };

@@ -222,20 +222,26 @@
  * The reply to a successful request, with the branch and its last position afterwards.
  *
  * `followed` is the number of an intervention's lines in `then` that were applied too.
+ * A line of script that changes nothing is answered in `says` and `lines`. Its `position` is the one it is about.
  * @typedef {object} Accepted
  * @property {number} request
  * @property {string} branch
  * @property {number} position
  * @property {number} [followed]
+ * @property {string} [says]
+ * @property {string[]} [lines]
  */
 
 /**
  * The cluster refused an action: the rule, the reason, and the section of the paper.
+ *
+ * If a predicate doesn't have the value that a line claims, `lines` has the values of its names.
  * @typedef {object} Refused
  * @property {number} request
  * @property {string} rule
  * @property {string} says
  * @property {string|null} section
+ * @property {string[]} [lines]
  */
 
 /**
@@ -832,7 +838,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
 /**
  * A frame from the browser, before the socket adds `request`.
  * @typedef {(
- *   {type: "intervene", directive: string, branch: string, position: number|null, shown_us?: number|null, is_whole?: boolean, then?: string[]} |
+ *   {type: "intervene", directive: string, branch: string, position: number|null, shown_us?: number|null, is_whole?: boolean, then?: string[], preview?: string} |
  *   {type: "act", text: string, speed: number, branch: string, position: number|null, auto: boolean, pauses: boolean, began?: number, only_first?: boolean} |
  *   {type: "restart_step", step: number} |
  *   {type: "open_step", step: string} |

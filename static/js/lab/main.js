@@ -133,7 +133,6 @@ function setConnection(lab, connection) {
     lab.uiState.otherRun = lab.uiState.timing = null;
     lab.deferred = [];
     lab.uiState.syncRequest = null;
-    lab.uiState.acting = false;
   }
   lab.uiState.connection = connection;
   lab.changed();
@@ -244,7 +243,7 @@ export function openLab(makeSource, recorded = null, more = []) {
     grown: () => {},
     notify: (notice) => {
       toasts.say(notice);
-      narrator.answer([notice.says, notice.rule].filter(Boolean).join(" "));
+      narrator.answer([notice.says, notice.rule, ...notice.lines ?? []].filter(Boolean).join(" "));
     },
     dismiss: (about) => toasts.dismiss(about),
     speak: (says) => narrator.speak(says),

@@ -74,7 +74,7 @@ export class Recording {
       },
       retry: () => {},
       send: (frame) => this.#answer(frame, reasons, listeners, lab.store),
-      file: (format, branch) => this.#file(format, branch),
+      file: (format, { branch }) => this.#file(format, branch),
       begins: null,
       pageActions: null,
     };

@@ -7,7 +7,7 @@ import { remember, showPanel } from "../page/shell.js";
 import { shownCause, subjectAt } from "../state/answers.js";
 import { ownMove, previewedEnd } from "../state/timing.js";
 import { openQuestion } from "../state/view_model.js";
-import { compare, goTo, undo } from "./actions/branches.js";
+import { compare, goTo, showDifference, undo } from "./actions/branches.js";
 import { notifyUnavailable, sendOrNotify } from "./actions/guards.js";
 import {
   openPanel,
@@ -45,7 +45,7 @@ import {
   showView,
   showViewpoint,
 } from "./actions/page.js";
-import { keepOtherRun, playOtherRun, showOtherRun } from "./actions/other_run.js";
+import { keepOtherRun, keepPreview, playOtherRun, showOtherRun } from "./actions/other_run.js";
 import { intervene } from "./actions/interventions.js";
 import {
   hold,
@@ -67,11 +67,22 @@ const PLAYBACK = new Set(["play", "pause", "step", "interesting"]);
 /** These actions open panels that no single server could see. */
 const SHOWS_EVERYTHING = new Set(["tab", "inspect", "view", "compare", "show_break"]);
 /** These actions, like those that move the playhead, are about the user's own run. */
-const LEAVES_OTHER_RUN = new Set(["select", "menu", "request", "tab", "view", "viewpoint", "branch", "undo", "fork"]);
+const LEAVES_OTHER_RUN = new Set([
+  "select",
+  "menu",
+  "request",
+  "view",
+  "viewpoint",
+  "branch",
+  "undo",
+  "fork",
+  "compare",
+]);
 const MOVES_PLAYHEAD = new Set([
   "play_branch",
   "show_break",
   "show_cause",
+  "show_difference",
   "choose_question",
   "show_moment",
   "watch_again",
@@ -88,14 +99,24 @@ const MOVES_PLAYHEAD = new Set([
 ]);
 
 /**
+ * Return whether an action ends a preview. Its servers can be inspected, and a line of script may be only a query.
+ * @param {Action} action
+ */
+function leavesPreview(action) {
+  if (action.type === "select") return Boolean(action.selection && action.selection.kind !== "server");
+  return action.type !== "directive" && (MOVES_PLAYHEAD.has(action.type) || LEAVES_OTHER_RUN.has(action.type));
+}
+
+/**
  * Return whether an action closes *Earlier or later?*. A run that has become a branch can be inspected while it is open.
  * @param {Lab} lab
  * @param {Action} action
  */
-function leavesTiming({ uiState: { timing }, playhead }, { type }) {
+function leavesTiming({ uiState: { timing }, playhead }, action) {
+  const { type } = action;
   if (!timing || timing.isFollowed || (type === "undo" && timing.kept)) return false;
-  const isInspecting = ["select", "tab"].includes(type) && !previewedEnd(timing, playhead.branch);
-  return MOVES_PLAYHEAD.has(type) || type === "other_run" || (LEAVES_OTHER_RUN.has(type) && !isInspecting);
+  const isInspecting = type === "select" && !previewedEnd(timing, playhead.branch);
+  return type === "other_run" || (leavesPreview(action) && !isInspecting);
 }
 
 /**
@@ -165,6 +186,7 @@ export function createSend(lab) {
     dismiss_harm: () => dismissHarm(lab),
     viewpoint: ({ server }) => showViewpoint(lab, server),
     compare: ({ branch }) => compare(lab, branch),
+    show_difference: () => showDifference(lab),
     explain: ({ type: _, ...subject }) => explain(lab, { ...subjectAt(subject.position), ...subject }),
     other_run: ({ change }) => showOtherRun(lab, change),
     play_other_run: ({ plays }) => playOtherRun(lab, plays),
@@ -238,7 +260,9 @@ export function createSend(lab) {
   return (action) => {
     const handle = /** @type {(action: any) => void} */ (handlers[action.type]);
     if (MOVES_PLAYHEAD.has(action.type)) uiState.stepping = action.type === "step" || action.type === "interesting";
-    if (MOVES_PLAYHEAD.has(action.type) || LEAVES_OTHER_RUN.has(action.type)) uiState.otherRun = null;
+    // Only a branch has the history that the space-time view draws.
+    if (action.type === "view" && action.view !== "ring") keepPreview(lab);
+    if (leavesPreview(action)) uiState.otherRun = null;
     if (leavesTiming(lab, action)) uiState.timing = null;
     if (SHOWS_EVERYTHING.has(action.type)) uiState.viewpoint = null;
     if (mustWait(lab, action)) lab.deferred.push(action);

@@ -5,6 +5,7 @@ import { button, iconButton, linkButton } from "../page/buttons.js";
 import { showDialog } from "../page/dialog.js";
 import { html, icon, render } from "../page/html.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
+import { shownRun } from "../state/other_run.js";
 import { enumeration } from "../words/punctuation.js";
 import { t, tc } from "../words/translate.js";
 import { figureFragment, snippetOf } from "./figure.js";
@@ -22,8 +23,9 @@ import { figureFragment, snippetOf } from "./figure.js";
  * @param {Lab} lab
  * @returns {Choice[]}
  */
-function listChoices({ uiState: { lesson, needs, began, title, pace }, playhead }) {
-  const end = playhead.edge.position;
+function listChoices(lab) {
+  const { lesson, needs, began, title, pace } = lab.uiState;
+  const { position, last: end, preview } = shownRun(lab);
   const run = {
     title,
     from: 0,
@@ -34,15 +36,15 @@ function listChoices({ uiState: { lesson, needs, began, title, pace }, playhead 
   };
   /** @type {Choice[]} */
   const choices = [{ label: t("The whole run"), figure: run }];
-  if (playhead.position > 0) {
+  if (position > 0) {
     choices.push({
-      label: t("The run from event {position}", { position: playhead.position }),
-      figure: { ...run, from: playhead.position },
+      label: t("The run from event {position}", { position }),
+      figure: { ...run, from: position },
     });
   }
   const steps = /** @type {Scenario|undefined} */ (lesson?.scenario)?.steps ?? [];
   const index = steps.findIndex(({ id }) => id === needs?.step);
-  if (index < 0 || index >= began.length) return choices;
+  if (preview || index < 0 || index >= began.length) return choices;
   const { title: stepTitle, views, targets, subjects } = steps[index];
   const figure = {
     ...run,
@@ -76,7 +78,7 @@ function drawSites() {
 
 /**
  * @param {Lab} lab
- * @param {string} script the current branch
+ * @param {string} script the run on the screen
  */
 export async function showEmbedDialog(lab, script) {
   const choices = listChoices(lab);

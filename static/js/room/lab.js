@@ -11,11 +11,14 @@
  * @typedef {object} Notice
  * @property {string} says
  * @property {string} [rule] the rule that refused the action, or the location of an input error
+ * @property {string[]} [lines] values in the script's notation
  * @property {{says: string, does: () => void}} [action] a button in the notification
  * @property {string} [about] the subject; the notice replaces an earlier one with the same subject
  * @property {Anchor} [at] the place to show it
  * @property {boolean} [stays] keep it until it is closed or another persistent notice replaces it
  */
+
+/** @typedef {{branch: string, preview?: import("../state/other_run.js").PreviewRequest|null}} RunName */
 
 /**
  * The source of server frames and the target of requests: a room's socket, or a recording.
@@ -24,8 +27,7 @@
  * @property {() => void} retry
  * @property {(frame: BrowserFrame) => number|null} send return the request number, 0 for an unnumbered frame, or null
  *   if it cannot be sent
- * @property {(format: FileFormat, branch: string) => {href: string, name: string}} file return the download link for a
- *   branch
+ * @property {(format: FileFormat, run: RunName) => {href: string, name: string}} file return a run's download link
  * @property {number|null} begins the position to show first
  * @property {PageActions|null} pageActions actions that share the run or open another room; null for a recording
  */
@@ -57,6 +59,7 @@
  * @typedef {object} Intervention
  * @property {string} text
  * @property {string[]} lines those that have not been sent yet
+ * @property {RunName["preview"]} [preview] the preview that its queries are about
  * @property {string} [branch] the branch on which it began
  * @property {number} [first] the position of the first line, once it is accepted
  * @property {Anchor} [at]

@@ -4,7 +4,7 @@
 /** @import { Lab } from "./lab.js" */
 
 import { forgetActsFrom, isBeginner } from "./actions/lesson.js";
-import { continueIntervention, reportFailure, UNDO } from "./actions/interventions.js";
+import { continueIntervention, reportFailure, showAnswer, UNDO } from "./actions/interventions.js";
 import { adoptPace } from "./actions/playback.js";
 import { followOtherRun, receiveOtherRun } from "./actions/other_run.js";
 import { sync } from "./actions/requests.js";
@@ -325,7 +325,9 @@ export function createReceive(lab) {
     branches: (frame) => branches(lab, frame),
     pace: (frame) => pace(lab, frame),
     standing: (frame) => void (uiState.standing = frame.reason === null ? null : frame),
-    accepted: ({ request, branch, position, followed }) => {
+    accepted: (frame) => {
+      if (frame.says) return showAnswer(lab, frame);
+      const { request, branch, position, followed } = frame;
       if (request === uiState.syncRequest) {
         uiState.syncRequest = null;
         for (const action of lab.deferred.splice(0)) lab.send(action);
@@ -352,7 +354,7 @@ export function createReceive(lab) {
       // A `try` action is expected to be refused, so it counts as done. Its subject is the rule, which it cites.
       const notice = { says: frame.says, rule: act?.tries && frame.section ? citation(frame.section) : undefined };
       if (act?.tries && act.id) noteDone(lab, act.id, notice);
-      reportFailure(lab, frame.request, { ...notice, about: REFUSAL });
+      reportFailure(lab, frame.request, { ...notice, lines: frame.lines, about: REFUSAL });
     },
     error: (frame) => error(lab, frame),
     why: (frame) => {

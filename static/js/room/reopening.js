@@ -28,7 +28,7 @@ export function offerLanguage(lab, seat, { role, language, lesson }) {
  * @param {Seat} seat
  */
 async function reopen(lab, seat) {
-  const answer = await fetch(downloadUrl(seat, "trace", lab.playhead.branch)).catch(() => null);
+  const answer = await fetch(downloadUrl(seat, "trace", { branch: lab.playhead.branch })).catch(() => null);
   if (!answer?.ok) return;
   try {
     enterHere(await openRoom({ trace: await answer.text(), resume: true }));

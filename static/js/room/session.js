@@ -187,10 +187,11 @@ export function socketUrl(seat, known, life) {
 /**
  * @param {Seat} seat
  * @param {import("../types/view.js").FileFormat} what
- * @param {string} branch
+ * @param {import("./lab.js").RunName} run
  */
-export function downloadUrl(seat, what, branch) {
+export function downloadUrl(seat, what, { branch, preview }) {
   const fields = new URLSearchParams({ key: seat.key, branch });
+  if (preview) fields.set("preview", JSON.stringify(preview));
   const path = ["trace", "script", "offline", "scenario", "log"].includes(what) ? what : `export/${what}`;
   return at(`/api/rooms/${encodeURIComponent(seat.room)}/${path}?${fields}`);
 }

@@ -4,6 +4,7 @@
 
 import { at } from "../page/base.js";
 import { saveInTab } from "../page/tab_storage.js";
+import { shownRun } from "../state/other_run.js";
 import { copy } from "../input/clipboard.js";
 import { enter, fetchDemonstration, NoRoom, openRoom } from "./session.js";
 import { fragmentOf, MAX_LINK_LENGTH } from "./share.js";
@@ -11,11 +12,11 @@ import { t } from "../words/translate.js";
 import { count } from "../words/numbers.js";
 
 /**
- * Download the current branch as a script. If that fails, show a notice and return null.
+ * Download the run on the screen as a script. If that fails, show a notice and return null.
  * @param {Lab} lab
  */
 async function scriptOf(lab) {
-  const answer = await fetch(lab.source.file("script", lab.playhead.branch).href).catch(() => null);
+  const answer = await fetch(lab.source.file("script", shownRun(lab)).href).catch(() => null);
   if (answer?.ok) return await answer.text();
   lab.notify({ says: t("You're offline. This needs a connection.") });
   return null;
@@ -32,14 +33,13 @@ export async function copyScript(lab) {
  * @param {Lab} lab
  */
 export async function copyLink(lab) {
-  const { playhead } = lab;
-  const { position } = playhead;
+  const { position, last } = shownRun(lab);
   const script = await scriptOf(lab);
   if (script === null) return;
   const link = `${location.origin}${at("/lab")}${await fragmentOf(
     script,
     lab.uiState.edition.own,
-    position < playhead.edge.position ? position : null,
+    position < last ? position : null,
   )}`;
   if (link.length > MAX_LINK_LENGTH) {
     return lab.notify({

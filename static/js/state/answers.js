@@ -17,12 +17,13 @@
  * @param {string} branch
  */
 export function chosenAnswer(
-  { why, chosenQuestion, followedAnswer, tab, selection, lesson, isDiagnosing, needs },
+  { why, chosenQuestion, followedAnswer, tab, selection, lesson, isDiagnosing, needs, otherRun },
   branch,
 ) {
   // Only the rules say why a message was sent.
   if (selection?.kind === "event" && selection.isSending) return null;
-  const answers = (tab === "why" && why?.branch === branch && why.answers) || [];
+  // An answer stays open while its preview is inspected in another tab.
+  const answers = ((tab === "why" || otherRun?.isShown) && why?.branch === branch && why.answers) || [];
   // In a lesson, the tab is about the rules. A harm comes first only if the step has not opened the tab itself.
   const showsHarm = answers[0]?.names_decision && !needs?.views.includes("why");
   if (lesson && !selection && !isDiagnosing && !showsHarm) return null;

@@ -4,6 +4,7 @@
 /** @import { ViewModel } from "../types/view.js" */
 /** @import { UiState } from "./view_model.js" */
 
+import { chosenAnswer } from "./answers.js";
 import { previewedEnd } from "./timing.js";
 
 /**
@@ -18,14 +19,26 @@ import { previewedEnd } from "./timing.js";
  * @property {import("../types/view.js").WhySubject & {answer: number}} asked that answer, as the room knows it
  * @property {number} request
  * @property {boolean} isShown whether the switch is on its side
- * @property {Moment & {notes?: string}} [end] its outcome, once that has arrived
+ * @property {PreviewRequest} preview
+ * @property {Moment} [end] its outcome, once that has arrived
  * @property {(passed_ms: number) => Moment|null} [player]
  * @property {Moment|null} [playing] the moment on the screen while it plays
  */
 
 /**
- * A state of the other run, with the sentence about it if it has one.
- * @typedef {{says: string, state: State, time_us: number, steps?: Step[], stateAt?: ViewModel["stateAt"]}} Moment
+ * The frame that asked for another run. Downloads and queries name that run with it.
+ * @typedef {Extract<import("../generated/frames.js").BrowserFrame, {type: "preview"|"preview_move"}>} PreviewRequest
+ */
+
+/**
+ * A state of the other run, with the sentences about it if it has any.
+ * @typedef {object} Moment
+ * @property {string} says
+ * @property {string} [notes]
+ * @property {State} state
+ * @property {number} time_us
+ * @property {Step[]} [steps]
+ * @property {ViewModel["stateAt"]} [stateAt]
  */
 
 /** @type {Step[]} */
@@ -47,11 +60,29 @@ export const openOtherRun = ({ otherRun }, answer) =>
 
 /**
  * Return the moment of the other run that is on the screen, if any. It is the end, unless the run is playing.
- * @param {ViewModel} vm
+ * @param {Pick<ViewModel, "otherRun"|"timing"|"branch">} vm
  * @returns {Moment|undefined}
  */
 export const shownEnd = ({ otherRun, timing, branch }) =>
   otherRun?.isShown ? otherRun.playing ?? otherRun.end : previewedEnd(timing, branch);
+
+/**
+ * Return the run on the screen: its preview request, or else null for the branch, with its shown and last positions.
+ * @param {Pick<import("../room/lab.js").Lab, "uiState"|"playhead">} lab
+ */
+export function shownRun({ uiState, playhead }) {
+  const { branch, position, edge } = playhead;
+  const otherRun = openOtherRun(uiState, chosenAnswer(uiState, branch));
+  const moment = shownEnd({ otherRun, timing: uiState.timing, branch });
+  if (!moment) return { branch, preview: null, position, last: edge.position };
+  const { preview, end = moment } = otherRun?.isShown ? otherRun : { ...uiState.timing?.end, end: moment };
+  return {
+    branch,
+    preview: preview ? { ...preview, request: 0 } : null,
+    position: moment.state.position,
+    last: end.state.position,
+  };
+}
 
 /**
  * Return a view model with the other run, which can only be looked at. If none is shown, return the same.
@@ -81,7 +112,10 @@ export function withOtherRun(vm) {
     gestures: [],
     culprits: [],
     blamed: [],
-    selection: null,
+    selection: vm.selection?.kind === "server" ? vm.selection : null,
+    challenge: null,
+    dismissedAt: 0,
+    isPreview: true,
     targets: undefined,
     figure: null,
     cause: null,

@@ -2,6 +2,7 @@
 
 /** @import { Timing as Sweep, TimingRow } from "../generated/frames.js" */
 /** @import { Step } from "../generated/state.js" */
+/** @import { Moment, PreviewRequest } from "./other_run.js" */
 /** @import { ViewModel } from "../types/view.js" */
 
 /**
@@ -14,7 +15,7 @@
  * @property {{branch: string, action: number, subject: number|null, now: number}} asked the sweep, as the room knows it
  * @property {Sweep|null} sweep the bands so far
  * @property {Move|null} move null until the action's own time is known
- * @property {import("./other_run.js").Moment & {move: Move, request: number}} [end] the latest run that has arrived
+ * @property {Moment & {move: Move, request: number, preview: PreviewRequest}} [end] the latest run that has arrived
  * @property {{request: number, move?: Move, keeps?: boolean}|null} pending the request that awaits its reply
  * @property {boolean} [wantsBranch] whether the move is still to become a branch
  * @property {{branch: string, move: Move}|null} [kept] the move that was made a branch last

@@ -35,7 +35,6 @@ import { speedAfter } from "./pacing.js";
  * @property {number} actedAt
  * @property {number} [movedAt]
  * @property {{position: number, time_us: number}} [dismissed] the step at which the user last dismissed a harm
- * @property {boolean} [acting]
  * @property {string|null} [viewpoint]
  * @property {number[]} began
  * @property {ViewModel["figures"]} [figures]
@@ -47,6 +46,7 @@ import { speedAfter } from "./pacing.js";
  * @property {"ring"|"spacetime"} view
  * @property {string|null} reading
  * @property {string[]} compared the two branches that are being compared, or empty
+ * @property {number} [differenceRequests]
  * @property {Side|null} side
  * @property {Search|null} search
  * @property {string[]|null} [blamed] the servers that Why blames for the harm on the screen; null until it has replied
@@ -310,7 +310,6 @@ export function viewModel(store, playhead, uiState, at_ms) {
     actedAt: uiState.actedAt,
     movedAt: uiState.movedAt,
     dismissedAt: dismissedAt(store, branch, uiState),
-    acting: uiState.acting,
     // A rewind can go back to before the server was added.
     viewpoint: state?.servers[uiState.viewpoint ?? ""] ? uiState.viewpoint : null,
     began: uiState.began,
@@ -335,11 +334,13 @@ export function viewModel(store, playhead, uiState, at_ms) {
     view: uiState.view,
     reading: uiState.reading,
     compare: comparedWith(store, branch, uiState),
+    differenceRequests: uiState.differenceRequests,
     side: uiState.side,
     search: uiState.search,
     culprits: decision && decision.position <= position ? decision.targets : culpritsAt(uiState.harm, branch, position),
     blamed: uiState.blamed,
     challenge: uiState.challenge,
+    goalVerdict: uiState.recorded ? uiState.goalVerdict : undefined,
     replay: uiState.replay,
     played: uiState.played,
     failedTest: uiState.failedTest,

@@ -181,7 +181,6 @@
  * @property {string|null} [showing] the lesson action that is being replayed
  * @property {number} [dismissedAt] the position up to which the user has dismissed the harm of this branch
  * @property {number} [movedAt] the position of the last intervention that was made by hand on this page
- * @property {boolean} [acting] only some lines of a gesture have been carried out so far
  * @property {string|null} [viewpoint] the server from whose point of view the cluster is shown
  * @property {Record<string, number>} [heard] the time at which that server last received a message from each of the
  *   others
@@ -213,6 +212,9 @@
  * @property {WhySubject} [whySubject] what `why` was last requested for
  * @property {import("../generated/frames.js").CauseAnswer|null} [answer] the one of its answers that the Why tab shows
  * @property {import("../state/other_run.js").OtherRun|null} [otherRun] the other run that was tried for that answer
+ * @property {number} [differenceRequests] how often the user has asked for a comparison's first difference
+ * @property {boolean} [isPreview] whether this is the model of such a run, which has a state but no history
+ * @property {import("../generated/frames.js").GoalVerdict} [goalVerdict] in a recording, how a challenge was won
  * @property {import("../state/timing.js").Timing|null} [timing] the strip *Earlier or later?*, while it is open
  * @property {import("../state/timing.js").NearMiss|null} [nearMiss] how the attempt on the screen could reach its goal
  * @property {boolean} [isLoading] whether steps that the branch had already taken are still on their way
@@ -331,7 +333,7 @@
  *   {type: "retry"} | {type: "side", side: Side|null} | {type: "find_break", variant: string, seed: number} |
  *   {type: "show_cause", figure: import("../generated/frames.js").StepFigure|null} | {type: "show_inspector"} | {type: "load_history"} |
  *   {type: "other_run", change: import("../state/other_run.js").Change|null} | {type: "keep_other_run", compares: boolean} |
- *   {type: "play_other_run", plays: boolean} | {type: "choose_subject", subject: number} |
+ *   {type: "play_other_run", plays: boolean} | {type: "show_difference"} | {type: "choose_subject", subject: number} |
  *   {type: "open_timing", position: number, subject?: number|null, isRemoved?: boolean, isPredicting?: boolean} |
  *   {type: "move_action", move: import("../state/timing.js").Move, keeps?: boolean} | {type: "close_timing"} |
  *   {type: "show_kept_run", move: import("../state/timing.js").Move} | {type: "reveal_bands"} | {type: "play_moved_run"} |

@@ -4,6 +4,7 @@
 
 import { html, icon } from "../page/html.js";
 import { createPopup } from "../page/popup.js";
+import { shownEnd, withOtherRun } from "../state/other_run.js";
 import { maySaveWork } from "../state/view_model.js";
 import { t } from "../words/translate.js";
 import { EXTENSIONS, OFFLINE_FORMATS, PROGRAM_FORMATS, RUN_FORMATS, TOOL_FORMATS } from "./formats.js";
@@ -41,7 +42,8 @@ export function createShareMenu(button, send, current) {
   /** @param {FileFormat} format */
   function download(format) {
     // In a lesson, a trace may lack points that the learner has earned on other branches.
-    const says = format === "trace" && current()?.lesson ? t("This branch as a trace") : FORMAT_NAMES[format];
+    const vm = current();
+    const says = format === "trace" && vm?.lesson && !shownEnd(vm) ? t("This branch as a trace") : FORMAT_NAMES[format];
     return item("download", says, { type: "export", format }, EXTENSIONS[format]);
   }
 
@@ -52,11 +54,12 @@ export function createShareMenu(button, send, current) {
 
   /** @param {boolean} isUnfolded whether to list the formats that few users need */
   function fill(isUnfolded) {
-    const { edge, recorded, played, lesson, inAssignment } = current() ?? {};
+    const vm = current();
+    const { edge, recorded, played, lesson, inAssignment, isPreview } = vm ? withOtherRun(vm) : {};
     // A file opens in another room, which would take the user out of a lesson or a class.
     const opensFiles = !recorded && !lesson && !inAssignment;
     const isSimulated = !recorded && !played;
-    const savesWork = maySaveWork(current() ?? {});
+    const savesWork = maySaveWork(vm ?? {});
     const formats = played ? PROGRAM_FORMATS : recorded ? OFFLINE_FORMATS : RUN_FORMATS;
     // A student who hands in another format than their saved work may lose points.
     const more = isUnfolded
@@ -67,7 +70,7 @@ export function createShareMenu(button, send, current) {
     const content = html`
       <p class="menu-h">
         <b>${t("Save or share")}</b>
-        <span class="faint">${t("{n:step|steps}", { n: edge?.position ?? 0 })}</span>
+        <span class="faint">${isPreview ? t("This preview") : t("{n:step|steps}", { n: edge?.position ?? 0 })}</span>
       </p>
       <ul role="none">
         ${savesWork ? item("download", t("Save my work…"), { type: "save_work" }, ".html") : formats.map(download)}

@@ -87,7 +87,7 @@ export function createToasts(root) {
 
   /** @param {Toast} toast */
   function item(toast) {
-    const { says, rule, action, about, stays, at, isLeaving } = toast;
+    const { says, rule, lines, action, about, stays, at, isLeaving } = toast;
     const hold = () => clearTimeout(toast.timer);
     const release = () => leaveLater(toast, STAY_MS / 2);
     const act = () => {
@@ -104,6 +104,7 @@ export function createToasts(root) {
         @pointerleave="${release}" @focusout="${release}" @animationend="${() => isLeaving && remove(toast)}">
         <span>${says}</span>
         ${rule && html`<span class="faint">${rule}</span>`}
+        ${Boolean(lines?.length) && html`<pre lang="en" tabindex="0">${lines?.join("\n")}</pre>`}
         ${action && button(action.says, act, { look: "sm" })}
         ${iconButton("cross", t("Close"), () => leave(toast), { look: "sm" })}
       </li>

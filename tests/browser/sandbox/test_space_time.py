@@ -261,6 +261,27 @@ def test_two_branches_are_compared_side_by_side(page: Page, server: Server) -> N
     expect(view.marks(".sign.restart")).to_have_count(1)
 
 
+def test_a_comparison_opens_at_the_first_difference_and_its_labels_lead_back(page: Page, server: Server) -> None:
+    lab = Lab(page).enter(server.url, f"{STORY}crash S2; run 9s; restart S2; run 9s")
+    for key in ("Home", *["Shift+ArrowRight"] * 3):
+        page.keyboard.press(key)
+    lab.command("crash S1")
+    expect(lab.picker).to_have_text("A")
+    lab.command("run 3s; crash S2; run 9s; restart S2; run 9s; timeout S3; run 9s; expect leaders = 1")
+    expect(lab.notices).to_contain_text("leaders = 1 holds at event")
+    page.keyboard.press("m")
+    label, compare = page.locator(".firstdiff text"), lab.inspector.get_by_role("tabpanel", name="Compare")
+    for target in (label, compare.get_by_role("button", name="first difference")):
+        expect(label).to_have_text("first difference")
+        page.locator(".st-scroll").evaluate("scroller => scroller.scrollTo(scroller.scrollWidth, 0)")
+        expect(label).to_have_text("← first difference, earlier")
+        target.click(force=True)
+    expect(label).to_have_text("first difference")
+    lab.stage.get_by_role("button", name="Show as table").click()
+    for branch in ("main", "A"):
+        expect(page.locator(".st-table").get_by_role("cell", name=branch, exact=True).first).to_be_visible()
+
+
 def test_a_run_in_which_no_time_passes_is_drawn_by_order(page: Page, server: Server) -> None:
     script = "cluster S1 S2 S3 S4 S5 network=manual timers=manual fsync=0us\ntimeout S1; settle"
     view = opened(page, server, script)

@@ -85,6 +85,8 @@ def test_a_finger_presses_each_band_in_a_small_window(new_context, server, windo
     assert strip.bands.count() > 1
     for band in strip.bands.all():
         expect(band).to_be_in_viewport(ratio=0.99)
+        if kinds == ("phone",) and page.viewport_size["width"] >= 390:
+            assert band.locator("span").evaluate("text => text.scrollHeight <= text.clientHeight + 1")
         band.tap()
         expect(band).to_have_attribute("aria-pressed", "true")
         strip.expect_complete()
@@ -123,6 +125,45 @@ def test_the_keys_move_by_event_and_a_kept_run_is_a_branch_like_any_other(page, 
     expect(strip.root).to_be_hidden()
     expect(lab.pause).to_be_visible()
     expect(lab.time.locator(".fbar")).to_have_count(0)
+
+
+def test_a_preview_is_inspected_and_shared_as_it_is_on_the_screen(new_context, server, tmp_path):
+    page = new_context(permissions=["clipboard-read", "clipboard-write"]).new_page()
+    lab, strip = Lab(page).enter(server.url, f"{CUT}\nrun 1s"), Strip(page)
+    page.get_by_role("list", name="What happened").get_by_role("button", name="Earlier or later?").press("Enter")
+    strip.expect_complete()
+    page.keyboard.press("PageUp")
+    expect(lab.client).to_contain_text("OK, but lost")
+    expect(lab.inspect("Safety")).to_contain_text("main properties hold")
+    state = lab.inspect("State")
+    state.get_by_role("button", name="S2", exact=True).click()
+    expect(state.get_by_role("button", name="S2", exact=True)).to_have_attribute("aria-pressed", "true")
+    lab.command("show S2")
+    expect(lab.notices).to_contain_text("S2.role = ")
+    lab.notices.get_by_role("button", name="Close").click()
+    lab.inspect("Metrics")
+    expect(lab.inspector).to_contain_text("This tab is about your own run")
+    expect(strip.button("Keep it")).to_be_visible()
+
+    page.get_by_role("button", name="Save or share").click()
+    page.get_by_role("menuitem", name="Copy a link").click()
+    expect(lab.notices).to_contain_text("Link copied")
+    linked = Lab(page.context.new_page()).open(page.evaluate("navigator.clipboard.readText()"))
+    expect(linked.headline).to_contain_text("The client was told that x = 2 was stored.")
+    verdict = linked.headline.inner_text()
+    offline = lab.open_offline_page(tmp_path)
+    offline.page.keyboard.press("End")
+    expect(offline.headline).to_have_text(verdict)
+    expect(offline.situation).to_have_text(linked.situation.inner_text())
+
+    page.get_by_role("button", name="Save or share").click()
+    with page.expect_file_chooser() as chooser:
+        page.get_by_role("menuitem", name="Open a file").click()
+    with page.expect_event("load"):
+        chooser.value.set_files(next(tmp_path.glob("*.html")))
+    lab.ready()
+    page.keyboard.press("End")
+    expect(lab.headline).to_have_text(verdict)
 
 
 @pytest.mark.slow

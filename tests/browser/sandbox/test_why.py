@@ -186,6 +186,12 @@ def test_a_violation_is_tried_with_rafts_rule_in_place_and_then_compared(page, s
     expect(why.get_by_role("status")).to_contain_text("S3 doesn't win term 2")
     expect(s3_leads).to_have_count(0)
     assert violations(page) == []
+    state = lab.inspect("State")
+    state.get_by_role("button", name="S3", exact=True).click()
+    expect(state.get_by_role("button", name="S3", exact=True)).to_have_attribute("aria-pressed", "true")
+    expect(state).not_to_contain_text("leader since")
+    expect(s3_leads).to_have_count(0)
+    lab.inspect("Why")
     page.keyboard.press("Escape")
     expect(s3_leads).to_be_visible()
     lab.expect_event(end)

@@ -3,6 +3,7 @@
 /** @import { Lab } from "../lab.js" */
 
 import { ask } from "../lab.js";
+import { firstDifference, sharedSteps } from "../../state/comparison.js";
 import { t } from "../../words/translate.js";
 import { mayAct } from "./guards.js";
 import { openPanel, openTab } from "./layout.js";
@@ -75,6 +76,18 @@ export function compare(lab, branch) {
   const known = store.edge(other).position;
   const last = branches.find(({ id }) => id === other)?.last_position ?? 0;
   if (known < last) ask(lab, { type: "resume", branch: other, position: known });
+}
+
+/**
+ * Go to the moment at which the compared branches first differ, and scroll the drawing there.
+ * @param {Lab} lab
+ */
+export function showDifference(lab) {
+  const { uiState, store } = lab;
+  const [one, other] = uiState.compared.map((branch) => store.stepsOf(branch));
+  const [first] = one ? firstDifference(one, other, sharedSteps(one, other)) : [];
+  if (first) seek(lab, store.positionAt(lab.playhead.branch, first.time_us));
+  uiState.differenceRequests = (uiState.differenceRequests ?? 0) + 1;
 }
 
 /**

@@ -4,7 +4,8 @@
 /** @import { Action } from "../../types/view.js" */
 
 import { t } from "../../words/translate.js";
-import { PAUSED } from "../lab.js";
+import { shownRun } from "../../state/other_run.js";
+import { PAUSED, REFUSAL } from "../lab.js";
 import { linesOf } from "../lines.js";
 import { mayAct, notifyUnavailable } from "./guards.js";
 
@@ -20,12 +21,13 @@ export function intervene(lab, { text, at, accepted, refused, isWhole }) {
   if (!mayAct(lab, at)) return refused?.();
   const { playhead } = lab;
   const { branch } = playhead;
+  const { preview } = shownRun(lab);
   const atEdge = playhead.live || playhead.target === playhead.edge.position;
   // Between the last step and the edge, acting starts no branch that would take the playhead along.
   if (atEdge && !playhead.live) playhead.toEdge();
   sendLine(
     lab,
-    { text, lines: linesOf(text), at, accepted, refused, isWhole, isHeldBack: playhead.isHeldBack },
+    { text, lines: linesOf(text), at, accepted, refused, isWhole, preview, isHeldBack: playhead.isHeldBack },
     branch,
     atEdge ? null : playhead.target,
   );
@@ -42,13 +44,29 @@ function sendLine(lab, intervention, branch, position) {
   const shown = position !== null && intervention.isHeldBack ? { shown_us: Math.floor(lab.playhead.time_us) } : {};
   const whole = intervention.isWhole ? { is_whole: true } : {};
   const then = lines.length > 0 ? { then: lines } : {};
-  const request = lab.source.send({ type: "intervene", directive, branch, position, ...shown, ...whole, ...then });
-  lab.uiState.acting = request !== null && intervention.first !== undefined;
+  const preview = intervention.preview ? { preview: JSON.stringify(intervention.preview) } : {};
+  const options = { ...shown, ...whole, ...then, ...preview };
+  const request = lab.source.send({ type: "intervene", directive, branch, position, ...options });
   if (request !== null) {
     return void lab.interventions.set(request, { ...intervention, lines, branch: intervention.branch ?? branch });
   }
   intervention.refused?.();
   notifyUnavailable(lab);
+}
+
+/**
+ * Show the answer to a line that has changed nothing, and send the next line at the same moment.
+ * @param {Lab} lab
+ * @param {import("../../generated/frames.js").Accepted} answer
+ */
+export function showAnswer(lab, { request, says = "", lines }) {
+  const { playhead, interventions } = lab;
+  const intervention = interventions.get(request);
+  interventions.delete(request);
+  lab.notify({ says, lines, stays: Boolean(lines?.length), about: REFUSAL });
+  if (!intervention?.lines.length) return;
+  const isAtEdge = playhead.live || intervention.first !== undefined;
+  sendLine(lab, intervention, playhead.branch, isAtEdge ? null : playhead.target);
 }
 
 /**
@@ -61,8 +79,9 @@ export function continueIntervention(lab, { request, branch, position, followed 
   if (!intervention) return;
   lab.interventions.delete(request);
   const [lines, first] = [intervention.lines.slice(followed), intervention.first ?? position - followed];
-  lab.uiState.acting = false;
-  if (lines.length > 0) return sendLine(lab, { ...intervention, lines, first }, branch, null);
+  // The line has changed the user's own run, which takes the place of a preview.
+  Object.assign(lab.uiState, { otherRun: null, timing: null });
+  if (lines.length > 0) return sendLine(lab, { ...intervention, lines, first, preview: null }, branch, null);
   intervention.accepted?.({ branch, position });
   // The notice about a new branch has its own Undo. Beginners do not get that notice.
   const hasNotice = branch !== intervention.branch && !intervention.isHeldBack &&
@@ -108,7 +127,6 @@ function isNewSandbox({ store, playhead, uiState }) {
 export function reportFailure(lab, request, notice) {
   const { at, refused } = lab.interventions.get(request ?? -1) ?? {};
   lab.interventions.delete(request ?? -1);
-  lab.uiState.acting = false;
   if (lab.resumeAtEdge) lab.playhead.replay();
   refused?.();
   lab.notify(at ? { ...notice, at } : notice);

@@ -5,9 +5,10 @@
 /** @import { Lab } from "../lab.js" */
 
 import { chosenAnswer, shownCause } from "../../state/answers.js";
-import { isSameChange, openOtherRun } from "../../state/other_run.js";
+import { isSameChange, openOtherRun, shownRun } from "../../state/other_run.js";
 import { createPlayer } from "../../state/other_run_player.js";
 import { stateOfKeyframe } from "../../state/store.js";
+import { isFreePlay } from "../../state/view_model.js";
 import { mayAct, notifyUnavailable, sendOrNotify } from "./guards.js";
 import { pause, showCause } from "./playback.js";
 
@@ -32,9 +33,10 @@ export function showOtherRun(lab, change) {
     uiState.otherRun = known && { ...known, isShown: change !== null, playing: null };
   } else if (answer && uiState.answeredSubject) {
     const asked = { ...uiState.answeredSubject, answer: uiState.why?.answers?.indexOf(answer) ?? 0 };
-    const request = lab.source.send({ type: "preview", branch: playhead.branch, ...asked, ...change });
+    const preview = { type: /** @type {const} */ ("preview"), branch: playhead.branch, ...asked, ...change };
+    const request = lab.source.send(preview);
     if (request === null) notifyUnavailable(lab);
-    else uiState.otherRun = { change, answer, asked, request, isShown: true };
+    else uiState.otherRun = { change, answer, asked, preview, request, isShown: true };
   }
 }
 
@@ -84,6 +86,18 @@ export function playOtherRun(lab, plays) {
     if (playing) setTimeout(advance, FRAME_MS);
   }
   advance();
+}
+
+/**
+ * Make a preview of either kind a branch, if one is on the screen and the user may keep it.
+ * @param {Lab} lab
+ */
+export function keepPreview(lab) {
+  const { preview } = shownRun(lab);
+  const { role, lesson, verbs, standing } = lab.uiState;
+  if (!preview || !isFreePlay({ role, lesson, verbs, standing })) return;
+  if (preview.type === "preview") keepOtherRun(lab, false);
+  else sendOrNotify(lab, { ...preview, type: "move_action" });
 }
 
 /**

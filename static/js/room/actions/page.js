@@ -8,6 +8,7 @@ import { foldLesson, isMotionReduced, remember, rememberTheme, showPanel } from 
 import { describe } from "../../raft/describe.js";
 import { pickedBy, pickingOf } from "../../raft/picking.js";
 import { subjectOfEvent } from "../../state/answers.js";
+import { shownRun } from "../../state/other_run.js";
 import { mayAnswer, openQuestion } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { openPanel, openTab } from "./layout.js";
@@ -20,6 +21,8 @@ import { explain } from "./requests.js";
 export function select(lab, selection) {
   const { uiState, playhead } = lab;
   uiState.selection = selection;
+  // The answer that a preview belongs to must stay open.
+  if (shownRun(lab).preview) return;
   Object.assign(uiState, { cause: null, chosenQuestion: "", followedAnswer: null });
   if (selection && uiState.isDiagnosing) showDiagnosis(lab, false);
   // Selecting a candidate also picks it as the answer to the open question.
@@ -65,7 +68,7 @@ export function showDiagnosis(lab, on) {
  */
 export function download(lab, format) {
   const link = document.createElement("a");
-  const { href, name } = lab.source.file(format, lab.playhead.branch);
+  const { href, name } = lab.source.file(format, shownRun(lab));
   link.href = href;
   link.download = name;
   document.body.append(link);

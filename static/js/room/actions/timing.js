@@ -146,8 +146,13 @@ export function receiveTiming(lab, frame) {
   if (frame.type === "timing") update(lab, { sweep: frame, move: timing.move ?? ownMove(frame) });
   else if (frame.type === "other_run" && move) {
     const { state, status, committed, lamps, time_us } = frame.end;
-    const end = { says: frame.says, state: stateOfKeyframe({ ...state, status }, committed, lamps), time_us };
-    update(lab, { end: { ...end, move, request } });
+    const end = {
+      says: frame.says,
+      notes: frame.notes,
+      state: stateOfKeyframe({ ...state, status }, committed, lamps),
+      time_us,
+    };
+    update(lab, { end: { ...end, move, request, preview: { type: "preview_move", ...timing.asked, ...move } } });
   } else if (frame.type === "alternative" && move) {
     // The new branch arrives after this reply.
     lab.deferred.push({ type: "show_kept_run", move });

@@ -24,7 +24,7 @@ export function describeOutcome({ sweep, move, end, isPredicting }) {
  * Return the wordings that say which run is on the screen, the longest first.
  * @param {Timing} timing
  */
-function describeMove({ sweep, move, isPredicting }) {
+function describeMove({ sweep, move, end, isPredicting }) {
   if (!sweep || !move) return [];
   const action = nameAction(sweep.directive);
   if (isPredicting) return [t("Drag the {action} to that moment and press Check.", { action })];
@@ -33,6 +33,8 @@ function describeMove({ sweep, move, isPredicting }) {
     ? t("This is how the run ends without the {action}.", { action })
     : t("This is how the run ends with the {action} at {seconds} s.", { action, seconds: seconds(move.time_us) });
   const shortest = move.with_raft ? t("{run} It follows Raft's rules.", { run }) : run;
+  const notes = isSameMove(move, end?.move) && end?.notes;
+  if (notes) return [`${shortest} ${notes}`, notes, shortest];
   if (!band?.border) return [shortest];
   const values = { run: shortest, from: seconds(band.start_us), to: seconds(band.end_us), event: band.border };
   return [t("{run} Its band spans from {from} s to {to} s and starts with this event: {event}", values), shortest];

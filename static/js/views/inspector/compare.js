@@ -14,7 +14,7 @@ import { button } from "../../page/buttons.js";
 import { guard, html, render } from "../../page/html.js";
 import { termChip } from "../../page/symbols.js";
 import { describeMove } from "../../raft/move_sentences.js";
-import { firstDifference, sharedSteps } from "../spacetime/compare.js";
+import { firstDifference, sharedSteps } from "../../state/comparison.js";
 import { branchStats, changesIn } from "./outcomes_model.js";
 
 const MAX_CHANGES = 3;
@@ -159,14 +159,18 @@ function drawTable(sides, shared) {
 /**
  * @param {[Side, Side]} sides
  * @param {number} shared
+ * @param {Send} send
  */
-function drawFirstDifference(sides, shared) {
+function drawFirstDifference(sides, shared, send) {
+  const show = () => send({ type: "show_difference" });
   const items = firstDifference(sides[0].steps, sides[1].steps, shared).map((step) => {
     const side = sides.find((one) => one.steps.includes(step)) ?? sides[0];
-    return stepItem(side.name, html`<span>${narrate(step).join(" ")}</span>`, step);
+    return stepItem(side.name, html`<button type="button" @click="${show}">${narrate(step).join(" ")}</button>`, step);
   });
   return html`
-    <h3>${t("Where they split")}<span class="faint">${t("first difference")}</span></h3>
+    <h3>${t("Where they split")}<button type="button" class="evlink" @click="${show}">${t(
+      "first difference",
+    )}</button></h3>
     ${items.length > 0 ? html`<ol class="part">${items}</ol>` : html`<p class="muted">${t("No difference yet.")}</p>`}
   `;
 }
@@ -181,7 +185,7 @@ function drawComparison(vm, send) {
   // These parts read every step of both branches.
   const results = guard(sides.flatMap(({ id, name, steps }) => [id, name, steps.length]), () => {
     const shared = sharedSteps(sides[0].steps, sides[1].steps);
-    return [drawChanges(sides, shared), drawTable(sides, shared), drawFirstDifference(sides, shared)];
+    return [drawChanges(sides, shared), drawTable(sides, shared), drawFirstDifference(sides, shared, send)];
   });
   const other = sides.find(({ id }) => id !== vm.branch) ?? sides[0];
   const change = () => send({ type: "branch", branch: other.id });

@@ -1,6 +1,7 @@
 // The inspector panel, with the tabs State (or Compare), Why, Safety and Metrics. Only its tabs show until one is pressed.
 
 import { harmsIn } from "../../raft/harm.js";
+import { withOtherRun } from "../../state/other_run.js";
 import { hidesAnswer } from "../../state/view_model.js";
 import { windowIs } from "../../page/window.js";
 import { t } from "../../words/translate.js";
@@ -27,6 +28,8 @@ const TAB_LABELS = {
 };
 
 const TABS = /** @type {const} */ (["compare", "state", "why", "safety", "metrics"]);
+/** The tabs that need only a state. The others need a history, which a preview doesn't have. */
+const SHOW_PREVIEW = new Set(["state", "safety"]);
 
 /**
  * Return the mark of the Safety tab, or null for none.
@@ -60,7 +63,15 @@ const safetyMark = (safety) =>
     </span>
   `;
 
-/** @typedef {{chosen: Tab, isOpen: boolean, isComparing?: boolean, isTabbed?: boolean, safety: Safety|null}} Tabs */
+/**
+ * @typedef {object} Tabs
+ * @property {Tab} chosen
+ * @property {boolean} isOpen
+ * @property {boolean} [isComparing]
+ * @property {boolean} [isTabbed]
+ * @property {boolean} [isOwnRun] whether the chosen tab is about another run than the stage
+ * @property {Safety|null} safety
+ */
 
 /**
  * Return whether a tab's panel is visible. A phone also shows the metrics under Safety.
@@ -79,7 +90,7 @@ const focusTab = (tab) => document.getElementById(`tab-of-${tab}`)?.focus();
  * @param {Send} send
  */
 function drawTabs(tabs, send) {
-  const { chosen, isOpen, isComparing, safety } = tabs;
+  const { chosen, isOpen, isComparing, isOwnRun, safety } = tabs;
   const offered = TABS.filter((tab) => tab !== (isComparing ? "state" : "compare"));
 
   function close() {
@@ -128,7 +139,11 @@ function drawTabs(tabs, send) {
       ${iconButton("cross", t("Close the inspector"), close, { look: "sm insp-close" })}
     </div>
     <div class="insp-f">
-      <div class="insp-b">${panels}</div>
+      <div class="insp-b">
+        ${isOwnRun &&
+          html`<p class="own-run">${t("This tab is about your own run, not the preview on the stage.")}</p>`}
+        ${panels}
+      </div>
     </div>
   `;
 }
@@ -154,12 +169,16 @@ export function createInspector(root, send) {
       const isTabbed = windowIs("tabbed");
       // A tabbed layout has its own tabs, which do not fold.
       const isOpen = isTabbed || !vm.layout?.folded.includes("inspector");
-      const tabs = { chosen: vm.tab, isOpen, isComparing: Boolean(vm.compare), isTabbed, safety: safetyOf(vm) };
+      const shown = withOtherRun(vm);
+      // The answer that offers Raft's rule belongs to its preview, and has its own switch between the runs.
+      const isOwnRun = shown.isPreview && !SHOW_PREVIEW.has(vm.tab) && !(vm.tab === "why" && vm.otherRun);
+      const isComparing = Boolean(vm.compare);
+      const tabs = { chosen: vm.tab, isOpen, isComparing, isTabbed, isOwnRun, safety: safetyOf(shown) };
       draw(tabs);
       // Closing an answer returns from the figure of its moment.
       if (vm.cause && !isOpen) queueMicrotask(() => send({ type: "show_cause", figure: null }));
       if (vm.otherRun?.isShown && !isOpen) queueMicrotask(() => send({ type: "other_run", change: null }));
-      for (const tab of TABS) if (isShown(tab, tabs)) views[tab].update(vm);
+      for (const tab of TABS) if (isShown(tab, tabs)) views[tab].update(SHOW_PREVIEW.has(tab) ? shown : vm);
       setData(root, "open", isOpen ? vm.tab : null);
     },
   };

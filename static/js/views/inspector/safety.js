@@ -163,7 +163,9 @@ export class SafetyTab {
     const broken = new Map(vm.violations.map(({ property }) => [property, "warning"]));
     for (const { property } of vm.violations.filter(isUnsafe)) broken.set(property, "broken");
     if (state.linearizable === "no") broken.set("linearizability", "broken");
-    const named = checkedProperties(vm, NAMED).map((name) => item(name, broken, amountOf(name, amounts, state)));
+    const named = checkedProperties(vm, NAMED).map((name) =>
+      item(name, broken, vm.isPreview ? "" : amountOf(name, amounts, state))
+    );
     const finer = checkedProperties(vm, FINER).map((name) => item(name, broken, ""));
     const content = html`
       <div class="viols">${listSafetyNotes(vm).map((note) => block(note, this.send))}</div>
@@ -173,7 +175,7 @@ export class SafetyTab {
         <summary>${t("More checks")}</summary>
         <ul class="props">${finer}</ul>
       </details>
-      <div class="near" ?hidden="${broken.size > 0}">
+      <div class="near" ?hidden="${broken.size > 0 || vm.isPreview}">
         <h3>${t("Closest call")}</h3>
         <p>${call ? closeCall(call, this.send) : t("No close calls yet.")}</p>
       </div>

@@ -1,17 +1,24 @@
 // Builds the history of the compared branch, and combines both branches into one scene.
 
 /** @import { ViewModel } from "../../types/view.js" */
-/** @import { Pair } from "./compare.js" */
 /** @import { CompareFrame } from "./compare_frame.js" */
 /** @import { History } from "./history.js" */
 /** @import { Part, Scene } from "./scene.js" */
 /** @import { TimeScale } from "./time_scale.js" */
 
+import { firstDifference, sharedSteps } from "../../state/comparison.js";
 import { createFold } from "../fold.js";
-import { firstDifference, sharedSteps } from "./compare.js";
 import { emptyHistory, takeStep } from "./history.js";
 import { STEP_US } from "./order.js";
 import { mergeScenes, sceneOf } from "./scene.js";
+
+/**
+ * Two histories on one axis.
+ * @typedef {object} Pair
+ * @property {History[]} histories of the two branches, the upper one first
+ * @property {number} fork_us
+ * @property {{position: number, time_us: number}[]} differs the first differing step of each branch
+ */
 
 /** @typedef {Pair & {names: string[], current: number, shared: number}} Compared */
 
@@ -97,4 +104,14 @@ export function sceneOfBoth({ histories, current }, scale, frame, part) {
     });
   });
   return mergeScenes([before, ...after]);
+}
+
+/**
+ * Return the sorted times of the fork and of the interesting events in either branch.
+ * @param {History[]} histories
+ * @param {number} fork_us
+ */
+export function interestingIn(histories, fork_us) {
+  const times = histories.flatMap(({ interesting }) => interesting.map(({ time_us }) => time_us));
+  return [...times, fork_us].sort((one, two) => one - two).map((time_us) => ({ time_us }));
 }

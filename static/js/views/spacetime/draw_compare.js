@@ -94,10 +94,11 @@ export class CompareMarks {
     const along = scale.at(first.time_us);
     const [line, box, says] = this.#differs.children;
     // The label stays in view when its line has scrolled away, and then points to it.
-    const label = along < frame.scroll ? t("← first difference, earlier") : t("first difference");
+    const later = along > frame.ends ? t("first difference, later →") : t("first difference");
+    const label = along < frame.scroll ? t("← first difference, earlier") : later;
     setText(says, label);
     const width = textWidth(label, 11, 600) + 16;
-    const left = Math.max(along - width / 2, free + LABEL_GAP);
+    const left = Math.max(Math.min(along - width / 2, frame.ends - width), free + LABEL_GAP);
     const middle = (frame.panels[0].bottom + frame.panels[1].top - 12) / 2 - 3;
     setAttribute(line, "d", `M${along.toFixed(1)},${frame.top}V${frame.bottom}`);
     setAttribute(box, "x", left.toFixed(1));

@@ -17,9 +17,8 @@ import { t } from "../../words/translate.js";
 import { el, setAttribute } from "../../page/elements.js";
 import { createFold, stepAt } from "../fold.js";
 import { Canvas } from "./canvas.js";
-import { interestingIn } from "./compare.js";
 import { CompareFrame, GAP } from "./compare_frame.js";
-import { Comparison, sceneOfBoth } from "./comparison.js";
+import { Comparison, interestingIn, sceneOfBoth } from "./comparison.js";
 import { coneOf } from "./cone.js";
 import { Frame } from "./frame.js";
 import { activityAt, emptyHistory, takeStep } from "./history.js";
@@ -122,6 +121,10 @@ export class SpaceTime {
   #tools;
   #box = { width: 0, height: 0 };
   #shown = { selected: -1, time_us: -1 };
+  /** The pair of branches whose first difference has been scrolled to. */
+  #revealed = "";
+  /** @type {number|undefined} */
+  #differenceRequests;
   node;
 
   /** @param {Send} send */
@@ -252,13 +255,20 @@ export class SpaceTime {
   }
 
   /**
-   * Scroll to a newly selected event, or to the playhead if it moved.
+   * Scroll to where two newly compared branches differ, to a newly selected event, or to the playhead if it moved.
    * @param {ViewModel} vm
    */
   #reveal(vm) {
     const selected = this.position ?? -1;
     const before = this.#shown;
     this.#shown = { selected, time_us: vm.time_us };
+    // The other branch's steps may arrive later, so the fork stands in until the difference is known.
+    const pair = this.compared ? `${this.compared.names} ${this.compared.differs.length > 0}` : "";
+    const isNewPair = pair !== "" && pair !== this.#revealed;
+    this.#revealed = pair;
+    const isAsked = vm.differenceRequests !== this.#differenceRequests;
+    this.#differenceRequests = vm.differenceRequests;
+    if (isAsked || (isNewPair && !vm.playing)) return this.#scrollToDifference();
     const event = selected !== before.selected ? activityAt(this.history, selected) : null;
     if (event) return this.#scrollTo(this.scale.at(event.time_us), 0.5, true);
     if (vm.time_us === before.time_us) return;
@@ -267,6 +277,14 @@ export class SpaceTime {
     const away = along < this.#scrolled ||
       along > this.#scrolled + view * (vm.calm || !vm.playing ? 0.96 : PLAYHEAD_LIMIT);
     if (away) this.#scrollTo(along, vm.playing && !vm.calm ? PLAYHEAD_LIMIT : 0.6, false);
+  }
+
+  #scrollToDifference() {
+    if (!this.compared) return;
+    const { differs: [first], fork_us } = this.compared;
+    const [fork, along] = [fork_us, first?.time_us ?? fork_us].map((time_us) => this.scale.at(time_us));
+    // The fork stays in view too, if both fit.
+    this.#scrollTo(Math.max(fork - GAP, along - this.frame.view * 0.6), 0.1, false);
   }
 
   get #scrolled() {
@@ -345,25 +363,37 @@ export class SpaceTime {
   }
 
   /**
-   * List the visible events, with their real times.
+   * List the visible events with their real times, from both branches of a comparison.
    * @param {ViewModel} vm
    */
   #drawTable(vm) {
     const visible = this.#visibleRange();
     const { heartbeats, server } = this.settings;
-    const found = activitiesIn(this.history, visible, heartbeats)
-      .filter(({ servers }) => !server || servers.includes(server))
-      .flatMap(({ position }) => activityAt(this.#timed.history, position) ?? []);
-    const range = this.isByOrder ? { from_us: found[0]?.time_us ?? 0, to_us: found.at(-1)?.time_us ?? 0 } : visible;
-    this.#table.update(found, vm.steps, range, this.position);
+    const timed = this.#timed.vm ?? vm;
+    const { histories = [this.history], current = 0, names = [], shared = 0 } = this.compared ?? {};
+    const fork = timed.steps[shared - 1]?.position ?? 0;
+    const rows = histories.flatMap((history, i) => {
+      const steps = i === current ? timed.steps : timed.compare?.steps ?? [];
+      const name = branchNames(vm).get(names[i]) || names[i];
+      return activitiesIn(history, visible, heartbeats).flatMap((activity) => {
+        const [step, isShared] = [stepAt(steps, activity.position), activity.position <= fork];
+        if (!step || (server && !activity.servers.includes(server)) || (isShared && i !== current)) return [];
+        const sent = activity.arrived && stepAt(steps, activity.arrived.sent.position);
+        const branch = this.compared && (isShared ? t("Both") : name);
+        return { activity, step, sent_us: sent?.time_us, branch, otherBranch: i === current ? null : names[i] };
+      });
+    }).sort((one, other) => one.step.time_us - other.step.time_us);
+    const [first, last] = [rows[0], rows.at(-1)].map((row) => row?.step.time_us ?? 0);
+    this.#table.update(rows, this.isByOrder ? { from_us: first, to_us: last } : visible, this.position);
   }
 
   /** Return the visible time range. */
   #visibleRange() {
-    const { frame, scale } = this;
+    const { frame, scale, compared } = this;
+    const end_us = Math.max(this.until_us, ...compared?.histories.map(({ to_us }) => to_us) ?? []);
     return {
       from_us: Math.round(scale.time(frame.scroll)),
-      to_us: Math.round(Math.min(this.until_us, scale.time(frame.scroll + frame.view))),
+      to_us: Math.round(Math.min(end_us, scale.time(frame.scroll + frame.view))),
     };
   }
 

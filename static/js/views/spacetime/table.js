@@ -9,7 +9,7 @@ import { seconds } from "../../words/numbers.js";
 import { enumeration } from "../../words/punctuation.js";
 import { t, tc } from "../../words/translate.js";
 import { guard, html, mount, render, repeat } from "../../page/html.js";
-import { countUpTo, stepAt } from "../fold.js";
+import { countUpTo } from "../fold.js";
 import { isQuiet } from "./history.js";
 import { eventSelection } from "./pick.js";
 
@@ -28,29 +28,40 @@ export function activitiesIn({ activities }, { from_us, to_us }, heartbeats) {
   return activities.slice(first, end).filter((activity) => heartbeats || !isQuiet(activity));
 }
 
+/**
+ * @typedef {object} Row
+ * @property {Activity} activity
+ * @property {Step} step
+ * @property {number} [sent_us] when the message that arrives was sent
+ * @property {string|null} branch in a comparison, the name of its branch
+ * @property {string|null} otherBranch its branch, unless that is the current one
+ */
+
 /** @param {Send} send */
 export function createTable(send) {
   const node = mount(html`<div class="st-table" hidden></div>`);
 
   /**
-   * @param {Activity} activity
-   * @param {Step[]} steps
+   * @param {Row} row
    * @param {number|null} selected
    */
-  function row({ position, time_us, servers, arrived }, steps, selected) {
-    const step = stepAt(steps, position);
-    const show = () => send({ type: "select", selection: eventSelection(position) });
+  function row({ activity: { position, servers, arrived }, step, sent_us, branch, otherBranch }, selected) {
+    const show = () =>
+      send(
+        otherBranch ? { type: "branch", branch: otherBranch } : { type: "select", selection: eventSelection(position) },
+      );
     const flight = arrived
       ? t("{type} from {from}, sent {seconds}", {
         type: arrived.type,
         from: arrived.from,
-        seconds: seconds(arrived.sent.time_us),
+        seconds: seconds(sent_us ?? arrived.sent.time_us),
       })
       : "";
-    const says = guard([step], () => step && narrate(step).join(" "));
+    const says = guard([step], () => narrate(step).join(" "));
     return html`
-      <tr aria-current="${selected === position && "true"}">
-        <th scope="row" class="num">${seconds(time_us)}</th>
+      <tr aria-current="${selected === position && !otherBranch && "true"}">
+        <th scope="row" class="num">${seconds(step.time_us)}</th>
+        ${branch && html`<td>${branch}</td>`}
         <td>${enumeration(servers)}</td>
         <td><button type="button" @click="${show}">${says}</button></td>
         <td class="faint">${flight}</td>
@@ -61,16 +72,16 @@ export function createTable(send) {
   return {
     node,
     /**
-     * @param {Activity[]} found
-     * @param {Step[]} steps
+     * @param {Row[]} found
      * @param {{from_us: number, to_us: number}} range
      * @param {number|null} selected
      */
-    update(found, steps, range, selected) {
-      const head = [t("Time"), t("Server"), tc("rows what", "What happened"), t("Message")].map((text) =>
+    update(found, range, selected) {
+      const branch = found[0]?.branch ? [t("Branch")] : [];
+      const head = [t("Time"), ...branch, t("Server"), tc("rows what", "What happened"), t("Message")].map((text) =>
         html`<th scope="col">${text}</th>`
       );
-      const body = repeat(found.slice(0, MAX_ROWS), ({ position }) => position, (one) => row(one, steps, selected));
+      const body = repeat(found.slice(0, MAX_ROWS), ({ step }) => step, (one) => row(one, selected));
       const note = found.length === 0 ? t("Nothing happened in this time range") : found.length > MAX_ROWS &&
         t("{n:more event|more events}; scroll the drawing to see them", { n: found.length - MAX_ROWS });
       const content = html`

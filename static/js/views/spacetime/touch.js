@@ -83,6 +83,15 @@ export class SpaceTimeTouch {
     return null;
   }
 
+  /**
+   * Return whether the pointer is on the label of a comparison's first difference.
+   * @param {MouseEvent} event
+   */
+  #isOnDifference({ clientX: x, clientY: y }) {
+    const box = this.view.pane.querySelector(".firstdiff rect")?.getBoundingClientRect();
+    return Boolean(box?.width && box.left <= x && x <= box.right && box.top <= y && y <= box.bottom);
+  }
+
   /** @param {PointerEvent} event */
   #down(event) {
     if (event.button !== 0) return;
@@ -100,7 +109,7 @@ export class SpaceTimeTouch {
     if (this.#press?.scrubs) return this.#seek(this.view.scale.time(this.#place(event).along));
     if (event.pointerType === "touch" || this.#press) return;
     const found = this.#hitTest(event);
-    this.view.pane.style.cursor = found && found.kind !== "time" ? "pointer" : "";
+    this.view.pane.style.cursor = (found && found.kind !== "time") || this.#isOnDifference(event) ? "pointer" : "";
     this.#hover(found?.kind === "event" ? { server: found.server, position: found.mark.position } : null);
   }
 
@@ -118,6 +127,7 @@ export class SpaceTimeTouch {
     this.#press = null;
     if (!press || press.scrubs || Math.hypot(event.clientX - press.x, event.clientY - press.y) > MAX_CLICK_MOVE) return;
     const { view } = this;
+    if (this.#isOnDifference(event)) return view.send({ type: "show_difference" });
     const server = this.#serverLabelAt(event);
     if (server) {
       return view.send({

@@ -53,7 +53,6 @@ async def test_impossible_intervention_is_refused_without_side_effects(make_sett
         ({"type": "intervene", "directive": "cut S1"}, "bad_directive", "Found"),
         ({"type": "intervene", "directive": "crash S1; crash S2"}, "bad_directive", "Found"),
         ({"type": "intervene", "directive": "cluster S1 S2"}, "bad_directive", "already exists"),
-        ({"type": "intervene", "directive": "never leaders > 1"}, "not_here", "works only in a script file"),
         ({"type": "intervene", "directive": "crash S1", "position": 99}, "unknown_position", "hasn't reached"),
         ({"type": "intervene", "directive": "crash S1", "branch": "Z"}, "unknown_branch", "'Z'"),
         ({"type": "seek", "branch": "main", "position": 5}, "unknown_position", "hasn't reached"),

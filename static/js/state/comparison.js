@@ -1,15 +1,6 @@
-// Compares two branches: their shared steps, the fork, and the first difference. No DOM access.
+// Compares two branches: their shared steps, and the first difference.
 
-/** @import { Event, Step } from "../../generated/state.js" */
-/** @import { History } from "./history.js" */
-
-/**
- * Two histories on one axis.
- * @typedef {object} Pair
- * @property {History[]} histories of the two branches, the upper one first
- * @property {number} fork_us
- * @property {{position: number, time_us: number}[]} differs the first differing step of each branch
- */
+/** @import { Event, Step } from "../generated/state.js" */
 
 /** Fields that only identify something within one branch, and are ignored in comparisons. */
 const ID_FIELDS = new Set(["id", "write", "copy", "serial", "round"]);
@@ -58,14 +49,4 @@ export function firstDifference(one, two, shared) {
     if (serialize(left[i].events) !== serialize(right[i].events)) return [left[i], right[i]];
   }
   return [];
-}
-
-/**
- * Return the sorted times of the fork and of the interesting events in either branch.
- * @param {History[]} histories
- * @param {number} fork_us
- */
-export function interestingIn(histories, fork_us) {
-  const times = histories.flatMap(({ interesting }) => interesting.map(({ time_us }) => time_us));
-  return [...times, fork_us].sort((one, two) => one - two).map((time_us) => ({ time_us }));
 }

@@ -44,7 +44,9 @@ Deno.test("leaderless time ends at the next election or at the end of the compar
   const two = branchStats([...shared, crashed, stands, leads], 2, 9_000_000);
   assert.deepEqual([two.leader, two.term, two.leaderless_us, two.elections], ["S2", 2, 2_000_000, 1]);
   assert.equal(branchStats([...shared, crashed, stands], 2, 9_000_000).leaderless_us, 6_000_000);
-  assert.deepEqual(changesIn([...shared, crashed, stands], 2), [crashed]);
+  const action = /** @type {any} */ ({ first: 3, kind: "crash" });
+  const wiped = { ...crashed, position: 4, action };
+  assert.deepEqual(changesIn([...shared, { ...crashed, action }, wiped, stands], 2), [wiped]);
 });
 
 Deno.test("steps after the end of the comparison are ignored", () => {

@@ -12,6 +12,7 @@ from app.common.wire.fields import OMITTED, OPTIONAL, Shape
 from app.common.wire.state import Document, Said, State
 from app.common.wire.step import Committed, Lamps, Step
 from raft_core import ENGINE_VERSION
+from raft_core.analysis.facts.actions import ActionKind
 from raft_core.analysis.status.model import Status
 from raft_core.sim.scenario import EDITION
 
@@ -510,6 +511,8 @@ class Timing(ServerFrame):
     request: int
     is_complete: bool
     directive: str
+    kind: ActionKind
+    says: str
     time_us: int
     subject: int
     subjects: list[TimingSubject]

@@ -19,6 +19,8 @@ from app.lab.live.answers import run_of
 from app.lab.live.room import Room
 from app.learning.explain.causes import may_move_action
 from app.learning.explain.client_words import ClientWords
+from raft_core.analysis.facts.action_sentences import describe_action
+from raft_core.analysis.facts.actions import RunAction
 from raft_core.analysis.reruns.moved_run import MovedRun
 from raft_core.analysis.reruns.run import Run
 from raft_core.analysis.sweep.row import Band, BandRow
@@ -48,10 +50,13 @@ async def timing_frame(room: Room, branch: Branch, frame: SweepAction, words: Wo
     opened = await _open(room, branch, frame)
     await opened.filling.advance(BUDGET_S)
     sweep = opened.sweep
+    action = RunAction(sweep.gesture)
     return Timing(
         request=frame.request,
         is_complete=opened.filling.work.is_complete,
-        directive=sweep.gesture[-1].directive,
+        directive=action.script,
+        kind=action.kind,
+        says=t(describe_action(room.session.timeline, branch, action)),
         time_us=sweep.gesture[0].time_us,
         subject=sweep.subject.position,
         subjects=[TimingSubject(position=each.position, name=words(each.name)) for each in opened.subjects],

@@ -11,10 +11,12 @@ from typing import Any, Final
 from app.common.languages import ENGLISH, Words
 from app.learning.explain.ideas import IDEAS
 from app.learning.explain.rulebook import source_words, variant_document
+from raft_core.analysis.facts.reach import leaders_of
 from raft_core.explore.challenge import RuleChallenge, derive_challenge
 from raft_core.explore.demonstration import list_scripts, run_demonstration
 from raft_core.phrase import Text, Texts
 from raft_core.script.format import format_script
+from raft_core.script.run import run_silently
 from raft_core.settings import format_setting
 from raft_core.trace.document import settings_document
 from raft_core.variant import VARIANTS
@@ -231,10 +233,13 @@ def demonstration_document(script: Path, words: Words = ENGLISH) -> dict[str, An
 
 def challenge_document(challenge: RuleChallenge) -> dict[str, Any]:
     """Return a challenge as data, which the browser puts into words."""
-    scenario = challenge.set_up.scenario
+    scenario, prepared = challenge.set_up.scenario, run_silently(challenge.set_up)
+    world = prepared.session.world(prepared.branch)
     return {
         "goal": challenge.goal,
         "set_up": format_script(challenge.set_up),
+        "set_up_end": world.position,
+        "leader": next((each.node.name for each in leaders_of(world)), None),
         "moves": [move.directive for move in challenge.moves],
         "servers": len(scenario.servers) + len(scenario.learners),
         "settings": settings_document(scenario.settings),

@@ -491,6 +491,8 @@
  * @property {number} request
  * @property {boolean} is_complete
  * @property {string} directive
+ * @property {"crash"|"restart"|"pause"|"cut"|"repair"|"change"|"timeout"|"heartbeat"|"request"|"delivery"|"setting"|"rule"|"other"} kind
+ * @property {string} says
  * @property {number} time_us
  * @property {number} subject
  * @property {TimingSubject[]} subjects

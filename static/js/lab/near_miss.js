@@ -23,7 +23,7 @@ export function createNearMissFinder(getLab) {
     const { is_over, is_complete, action, subject, time_us } = reply;
     const step = action ? store.stepAt(playhead.branch, action) : null;
     const found = step && subject && time_us !== null
-      ? { action: step.position, subject, directive: step.cause.directive ?? "", isEarlier: time_us < step.time_us }
+      ? { action: step.position, subject, kind: step.action?.kind, isEarlier: time_us < step.time_us }
       : null;
     // An incomplete search goes on only when it is asked for again.
     const occasion = is_complete ? attempt.occasion : -1;

@@ -13,6 +13,8 @@ import { describeMove } from "./move_sentences.js";
  * @property {string} goal a kind of harm, or "no_harm"
  * @property {string} idea the first hint
  * @property {string} set_up the script of the cluster for which the moves are known
+ * @property {number} set_up_end the position at which that script ends
+ * @property {string|null} leader the server that leads then
  * @property {string[]} moves lines of script
  * @property {number} servers the size of that cluster
  * @property {Record<string, unknown>} settings its settings, as in a state
@@ -95,10 +97,15 @@ export function describeChallengeMove(move, state) {
  * Say who leads before the first move, or return "" if the set-up elects nobody.
  * @param {Challenge} challenge
  */
-export function describeStart({ set_up }) {
-  const id = [...set_up.matchAll(/^timeout (\w+)\nsettle$/gm)].at(-1)?.[1];
-  return id ? t("{id} starts as the leader.", { id }) : "";
-}
+export const describeStart = ({ leader: id }) => id ? t("{id} starts as the leader.", { id }) : "";
+
+/**
+ * Return whether a step is an action with which a challenge sets the scene, and so none of the learner's.
+ * @param {Challenge|null|undefined} challenge
+ * @param {import("../generated/state.js").Step|null|undefined} step
+ */
+export const isSettingUp = (challenge, step) =>
+  Boolean(challenge && step?.action && !step.cause.who && step.position <= challenge.set_up_end);
 
 /**
  * @param {Challenge} challenge

@@ -3,28 +3,27 @@
 import { t, tc } from "../words/translate.js";
 
 /**
- * Return the noun for a line of Raft script, as in "Without the crash".
- * @param {string} directive
+ * Return the noun for a kind of action, as in "Without the crash".
+ * @param {string} [kind]
  */
-export function nameAction(directive) {
-  const [verb] = directive.split(" ");
-  if (["cut", "isolate", "partition"].includes(verb)) return tc("moved action", "cut");
-  if (["add", "remove", "promote", "reconfigure"].includes(verb)) return tc("moved action", "change");
+export function nameAction(kind = "") {
   /** @type {Record<string, string>} */
   const nouns = {
     crash: tc("moved action", "crash"),
     restart: tc("moved action", "restart"),
     pause: tc("moved action", "pause"),
-    heal: tc("moved action", "repair"),
+    cut: tc("moved action", "cut"),
+    change: tc("moved action", "change"),
+    repair: tc("moved action", "repair"),
     timeout: tc("moved action", "timeout"),
     heartbeat: tc("moved action", "heartbeat"),
-    client: tc("moved action", "request"),
+    request: tc("moved action", "request"),
   };
-  return nouns[verb] ?? tc("moved action", "action");
+  return nouns[kind] ?? tc("moved action", "action");
 }
 
 /** @param {import("../state/timing.js").NearMiss} nearMiss */
-export const describeNearMiss = ({ directive, isEarlier }) =>
+export const describeNearMiss = ({ kind, isEarlier }) =>
   isEarlier
-    ? t("That was close. An earlier {action} would reach the goal.", { action: nameAction(directive) })
-    : t("That was close. A later {action} would reach the goal.", { action: nameAction(directive) });
+    ? t("That was close. An earlier {action} would reach the goal.", { action: nameAction(kind) })
+    : t("That was close. A later {action} would reach the goal.", { action: nameAction(kind) });

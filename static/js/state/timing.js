@@ -26,7 +26,7 @@
 
 /**
  * The action whose move would reach a challenge's goal, and the subject of the sweep that shows it.
- * @typedef {{action: number, subject: number, directive: string, isEarlier: boolean}} NearMiss
+ * @typedef {{action: number, subject: number, kind?: string, isEarlier: boolean}} NearMiss
  */
 
 /**
@@ -71,10 +71,8 @@ export const previewedEnd = (timing, branch) =>
  * @param {Step|null|undefined} step
  */
 export function mayMove({ recorded, played, lesson, questions, verbs, held, began = [], isComplete }, step) {
-  const { kind, who, directive } = step?.cause ?? {};
-  if (recorded || played || verbs || held || kind !== "intervention" || who === "shutdown") return false;
+  if (recorded || played || verbs || held || !step?.action || step.action.kind === "rule") return false;
   const steps = /** @type {{steps: {question: string|null}[]}|undefined} */ (lesson?.scenario)?.steps ?? [];
   const coming = isComplete ? [] : steps.slice(Math.max(0, began.length - 1));
-  const isOpen = coming.some(({ question }) => question && (questions?.get(question)?.state ?? "open") === "open");
-  return !isOpen && Boolean(directive) && !/^set .*\bvariant=/.test(directive ?? "");
+  return !coming.some(({ question }) => question && (questions?.get(question)?.state ?? "open") === "open");
 }

@@ -4,6 +4,7 @@
 /** @import { ViewModel } from "../../types/view.js" */
 /** @import { Index, Item } from "../headline/news_index.js" */
 
+import { isSettingUp } from "../../raft/challenges.js";
 import { harmTo } from "../../raft/harm.js";
 import { isUnsafe } from "../../raft/properties.js";
 import { hasRulebook } from "../../raft/rulebook.js";
@@ -153,7 +154,7 @@ export function createLineFinder() {
     const items = story.index.items.slice(count);
     const main = items.find(({ event }) => event);
     const news = main ? describe(main) : null;
-    if (step.action) addAction(story, step, vm);
+    if (step.action && !isSettingUp(vm.challenge, step)) addAction(story, step, vm);
     else if (main && news) addNews(story, main, news);
     const isListed = Boolean(news) && main?.event?.kind === "ElectionStarted";
     for (const event of step.events) followElections(story, event, step, isListed);
@@ -175,7 +176,9 @@ export function createLineFinder() {
   /** @param {ViewModel} run */
   return (run) => {
     vm = run;
-    const wanted = `${usesPlainWords(vm)} ${isInventing(vm)} ${isFreePlay(vm)} ${hasRulebook()}`;
+    const wanted = `${usesPlainWords(vm)} ${isInventing(vm)} ${
+      isFreePlay(vm)
+    } ${hasRulebook()} ${vm.challenge?.set_up_end}`;
     if (wanted !== wording) [wording, known] = [wanted, new WeakMap()];
     return fold.sync(`${vm.branch} ${vm.origin?.position} ${wording}`, vm.steps).lines;
   };

@@ -26,7 +26,7 @@ export function describeOutcome({ sweep, move, end, isPredicting }) {
  */
 function describeMove({ sweep, move, end, isPredicting }) {
   if (!sweep || !move) return [];
-  const action = nameAction(sweep.directive);
+  const action = nameAction(sweep.kind);
   if (isPredicting) return [t("Drag the {action} to that moment and press Check.", { action })];
   const band = bandAt(rowOf(sweep, move), move.time_us);
   const run = move.time_us === null

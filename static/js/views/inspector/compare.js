@@ -13,7 +13,7 @@ import { t, tc } from "../../words/translate.js";
 import { button } from "../../page/buttons.js";
 import { guard, html, render } from "../../page/html.js";
 import { termChip } from "../../page/symbols.js";
-import { describeMove } from "../../raft/move_sentences.js";
+import { describeAction } from "../../raft/narrate.js";
 import { firstDifference, sharedSteps } from "../../state/comparison.js";
 import { branchStats, changesIn } from "./outcomes_model.js";
 
@@ -117,8 +117,7 @@ function drawChanges(sides, shared) {
   const items = changes.map(({ name, done }) => {
     const rest = done.length - MAX_CHANGES;
     const more = rest > 0 && t("and {n} more on {branch}", { n: count(rest), branch: name });
-    const item = (/** @type {Step} */ step) =>
-      stepItem(name, describeMove(step.cause.directive ?? step.cause.says), step);
+    const item = (/** @type {Step} */ step) => stepItem(name, describeAction(step), step);
     return html`${done.slice(0, MAX_CHANGES).map(item)}${more && html`<li class="faint">${more}</li>`}`;
   });
   const time = seconds(sides[0].steps[shared - 1]?.time_us ?? 0);

@@ -99,4 +99,5 @@ function take(all, step, own) {
  * @param {Step[]} steps
  * @param {number} shared
  */
-export const changesIn = (steps, shared) => steps.slice(shared).filter(({ cause }) => cause.kind === "intervention");
+export const changesIn = (steps, shared) =>
+  steps.slice(shared).filter(({ action }, at, own) => action && action.first !== own[at + 1]?.action?.first);

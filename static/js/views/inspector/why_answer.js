@@ -1,6 +1,7 @@
 // The answer to a question about the run, and the moments that led there. Selecting a moment shows it as a figure.
 
 import { html } from "../../page/html.js";
+import { isSettingUp } from "../../raft/challenges.js";
 import { unbroken } from "../../raft/commands.js";
 import { decisionOf, figureOf, isShown } from "../../state/answers.js";
 import { isSameChange } from "../../state/other_run.js";
@@ -134,7 +135,8 @@ export function drawChain({ chain, position }, vm, send) {
  */
 export const drawMoments = ({ moments, lists_effects }, vm, send) =>
   html`<ol class="causes" aria-label="${lists_effects ? t("What followed") : t("What led here")}">${
-    moments.map((each) => drawMoment(each, vm, send))
+    moments.filter((each) => each.is_subject || !isSettingUp(vm.challenge, stepAt(vm.steps, each.position)))
+      .map((each) => drawMoment(each, vm, send))
   }</ol>`;
 
 /**

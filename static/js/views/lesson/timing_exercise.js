@@ -18,10 +18,10 @@ export function timingExercise({ vm, step, at, ending, isReached }, send) {
   const find = (/** @type {string} */ start) =>
     vm.steps.findLast(({ position, cause }) =>
       position > (vm.began?.[at] ?? 0) && position <= vm.position && cause.directive?.startsWith(start)
-    )?.position;
-  const [position, subject] = [find(step.timing.action), step.timing.subject ? find(step.timing.subject) : null];
-  if (!position) return null;
-  const action = nameAction(step.timing.action);
+    );
+  const [moved, subject] = [find(step.timing.action), step.timing.subject ? find(step.timing.subject)?.position : null];
+  if (!moved) return null;
+  const [{ position }, action] = [moved, nameAction(moved.action?.kind)];
   const open = () => send({ type: "open_timing", position, subject, isPredicting: true });
   return html`
     <div class="timing-exercise">

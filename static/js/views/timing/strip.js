@@ -6,7 +6,6 @@
 
 import { button, iconButton } from "../../page/buttons.js";
 import { html, live, mount, render } from "../../page/html.js";
-import { describeMove } from "../../raft/move_sentences.js";
 import { nameAction } from "../../raft/timing.js";
 import { isSameMove, ownMove, rowOf } from "../../state/timing.js";
 import { isFreePlay } from "../../state/view_model.js";
@@ -76,10 +75,10 @@ function drawButtons(vm, { sweep, move, kept, wantsBranch, isPredicting }, send)
 function drawWithout({ asked, sweep, move }, send) {
   const isRemoved = move.time_us === null;
   // Nothing becomes of a request or a change that is never made.
-  if (sweep.subject === asked.action && !sweep.directive.startsWith("timeout") && !isRemoved) return null;
+  if (sweep.subject === asked.action && sweep.kind !== "timeout" && !isRemoved) return null;
   const toggle = () =>
     send({ type: "move_action", move: isRemoved ? ownMove(sweep) : { ...move, time_us: null }, keeps: true });
-  const label = t("Without the {action}", { action: nameAction(sweep.directive) });
+  const label = t("Without the {action}", { action: nameAction(sweep.kind) });
   return button(label, toggle, { look: "sm ghost timing-without", "aria-pressed": String(isRemoved) });
 }
 
@@ -113,7 +112,7 @@ function drawTrack(timing, gestures, send, goal) {
         html`<span class="timing-mark predicted" .style="${at(predicted_us)}"><b>${t("Your guess")}</b></span>`}
       <div class="timing-handle" .style="${at(time_us)}" ?data-removed="${move.time_us === null}">
         <div role="slider" tabindex="0" @keydown="${gestures.key}"
-          aria-label="${t("Time of the {action}", { action: nameAction(sweep.directive) })}"
+          aria-label="${t("Time of the {action}", { action: nameAction(sweep.kind) })}"
           aria-valuemin="${seconds(start_us)}" aria-valuemax="${seconds(end_us)}" aria-valuenow="${seconds(time_us)}"
           aria-valuetext="${clauses(spoken)}">◂ ${time} ▸</div>
       </div>
@@ -175,7 +174,7 @@ export function createStrip(timeline, send) {
     const ready = { ...timing, sweep, move };
     return html`
       <header>
-        <h2>${t("{action}: earlier or later?", { action: describeMove(sweep.directive, vm.state) })}</h2>
+        <h2>${t("{action} Earlier or later?", { action: sweep.says })}</h2>
         ${!isPredicting && [drawSubjects(sweep, send), drawWithout(ready, send)]}
         <small>${!isPredicting && describeCoverage(ready)}<span>${" "}${!isPredicting &&
           t("Drag the handle or press a band.")}</span></small>

@@ -263,9 +263,12 @@ def check_cluster(other, fact):
         case "happens":
             later = (each for at, each in list_events(other.session, other.branch) if at > other.branch.fork_position)
             assert values["event"] in map(tell, later)
-        case "impossible" | "several_impossible":
+        case "dropped.refused":
             timeline, main = other.session.timeline, other.session.main
             assert values["action"] in [describe_action(timeline, main, each) for each in list_actions(timeline, main)]
+        case "dropped.more_refused" | "dropped.too_late":
+            asked, done = (other.session.timeline.recorded(each) for each in (other.session.main, other.branch))
+            assert len(done) <= len(asked) - values["count"] + 1
         case _:
             return NotImplemented
     return None

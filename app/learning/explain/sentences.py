@@ -172,7 +172,10 @@ def cause_sentence(step: Step, action: Phrase | None = None) -> str:
     cause = step.cause
     flight = cause.flight
     if cause.kind == BY_INTERVENTION:
-        return Steps.after_removal() if cause.who == AFTER_REMOVAL else action or describe_line(step)
+        if cause.who == AFTER_REMOVAL:
+            return Steps.after_removal()
+        # The sentence of a delivery ends with its effect, which is the headline.
+        return action if action and flight is None else describe_line(step)
     if flight is not None:
         source, target = server_name(flight.message.source), server_name(flight.message.target)
         if any(isinstance(event, happened.MessageDropped) and event.reason == "down" for event in step.events[:1]):

@@ -11,6 +11,7 @@ from raft_core.analysis.facts.actions import RunAction, find_action
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.facts.reach import list_sides
 from raft_core.configuration import ADD_LEARNER, ADD_VOTER, PROMOTE, RECONFIGURE, REMOVE
+from raft_core.descriptions.steps import main_event
 from raft_core.descriptions.table import tell
 from raft_core.descriptions.values import message_name
 from raft_core.event import ClientInvoked, LinkCut, LinkHealed, SettingChanged, SnapshotTaken
@@ -138,6 +139,8 @@ def describe_action(timeline: Timeline, branch: Branch, action: RunAction) -> Ph
             return Actions.restarted_empty(server_name(server))
     if action.kind in ("cut", "repair"):
         return _describe_sides(before, after) or _describe_link_action(steps, after)
+    if action.kind == "delivery" and (effect := main_event(steps[0].events)) and (says := tell(effect)):
+        return _join([describe_line(steps[0]), says])
     return describe_line(steps[0])
 
 

@@ -56,7 +56,7 @@ def test_an_election_is_traced_to_the_crash_of_the_leader(transcript):
 def test_a_deleted_entry_is_traced_to_the_partition_and_not_to_the_commit_of_the_same_step(transcript):
     session = play((CASES / "discarded.raft").read_text())
     answer = ask(session, last_position_of(session, EntriesTruncated))
-    assert [action.split()[0] for action in list_actions(answer)] == ["partition", "heal"]
+    assert [action.split()[0] for action in list_actions(answer)] == ["isolate", "heal"]
     transcript.add(*lines_of(answer))
 
 
@@ -125,7 +125,7 @@ def test_an_answer_names_the_actions_that_caused_it(script, question, server, ac
         ("remove S1; run 1s", 1, 0, "no_member", "removed_aware", "remove S1"),
         ("add S4; run 100ms", 1, 0, "quorum", "majority_of", "add S4"),
         ("pause S3; timeout S2; run 1s; resume S3; run 1ms", 3, 0, "voted", "vote_was_free", "pause S3"),
-        ("crash S3; wipe S3; restart S3; run 100ms", 3, 0, "behind", "believes_copied", "wipe S3"),
+        ("crash S3; wipe S3; restart S3; run 100ms", 3, 0, "behind", "believes_copied", "crash S3; wipe S3"),
         (f"{BEHIND}; snapshot S1; heal; run 100ms", 3, 0, "snapshot", "compacted", "isolate S3; snapshot S1; heal"),
         ("disk S1 fsync=9ms; client c1 put x 1; crash S1; run 20ms", 2, 2, "absent", "lost_in_crash", "crash S1"),
         ("crash S1; run 1ms", 2, 0, "not_standing", "timer_runs", "crash S1"),
@@ -184,7 +184,7 @@ def test_a_server_or_an_entry_has_questions_that_fit_it(script, server, index, q
         ("cut S2>S1; client c1 get x read=index to=S2; run 30ms", "waiting", "read_index", "cut S2>S1"),
         (f"set network=manual; {PUT}; run 10ms", "waiting", "confirmations_missing", "set network=manual"),
         (f"disk S1 hang; crash S2; {PUT}; run 90ms", "waiting", "no_majority", "disk S1 hang; crash S2"),
-        (f"crash S3; crash S2; wipe S2; restart S2; {WRITE}", "waiting", "confirmations_missing", "wipe S2"),
+        (f"crash S3; crash S2; wipe S2; restart S2; {WRITE}", "waiting", "confirmations_missing", "crash S2; wipe S2"),
         (f"{WRITE}; crash S1; client c1 put x 2; restart S1; run 9ms", "waiting", "client_waits", "crash S1"),
         (f"{WRITE}; crash S1; client c1 put x 2; run 2s", "slow", "waited_for", "crash S1"),
         (

@@ -17,7 +17,7 @@ from typing import Final
 
 from app.common.data import data_folder
 from app.common.po import parse_po
-from raft_core.analysis.facts.action_sentences import Actions, Changed, Links
+from raft_core.analysis.facts.action_sentences import Changed, Interventions, Links
 from raft_core.check.texts import Found
 from raft_core.descriptions.texts import Details, Events
 from raft_core.phrase import Phrase, Phrases, Requests, Value, fill
@@ -29,7 +29,7 @@ COOKIE: Final = "language"
 """The name of the cookie in which the language picker stores the selected tag."""
 IN_STEPS: Final = (Found, Because, Phrases, Requests)
 """The texts that appear in steps. All viewers share the steps, so the browser translates these."""
-OF_EVENTS: Final = (Events, Details, Objections, ShortObjections, Actions, Links, Changed, Phrases, Requests)
+OF_EVENTS: Final = (Events, Details, Objections, ShortObjections, Interventions, Links, Changed, Phrases, Requests)
 """The templates that the browser fills in from events, in every language including English."""
 _SPACE_IN_CHINESE: Final = re.compile(r"(?<=[\u4e00-\u9fff]) (?=[\u4e00-\u9fff])")
 """Chinese templates have spaces around a field for numbers and Latin words. A Chinese value needs none."""

@@ -68,7 +68,7 @@ Deno.test("of two confirmed writes at one index, the harm is the loss of the one
   const lost = (/** @type {string} */ client, /** @type {string} */ kind, /** @type {string[]} */ [holder, other]) => (
     { client, serial: 1, kind, indices: [2], servers: [other], holders: [holder], replaced_on: [other] }
   );
-  const answers = [lost("c1", "gone", ["S1", "S2"]), lost("c2", "disputed", ["S2", "S1"])];
+  const answers = [lost("c1", "gone", ["S1", "S2"]), { ...lost("c2", "disputed", ["S2", "S1"]), will_stay: true }];
   state.status = /** @type {any} */ ({ wrong_answers: answers });
   const [{ outcome, wrong }] = harmsIn(state);
   assert.deepEqual([outcome.client, Object.keys(wrong)], ["c1", ["S2"]]);

@@ -10,6 +10,7 @@ class Parts(Texts):
     lines = Text("{first}\n{rest}")
     syntax_error = Text("syntax error")
     system_error = Text("system error {code}")
+    preview_only = Text("this run is only a preview. Keep it to act on it, or close it to return to your own run")
     edge_only = Text("{directive} lets time pass, which is possible only at the live edge")
     forked = Text("You changed what happens after {seconds} s. This new run is branch {name}, and the old run is kept.")
     roster_unreadable = Text("the roster can't be read: {reason}")

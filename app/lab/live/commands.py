@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import Final
 
 from app.common.errors import RequestError
 from app.common.texts import Errors, Legal, Locations, Parts
 from app.common.wire.browser import (
     Act,
+    AnalysisRequest,
     Answer,
     AnyBrowserFrame,
     CancelSearch,
@@ -72,7 +74,7 @@ from app.learning.lessons.acts import is_no_op
 from app.learning.lessons.designing import WHO
 from app.learning.lessons.lab_moves import LAB_MOVES
 from raft_core.script import ScriptError, parse_directive
-from raft_core.script.directive import Action, Query
+from raft_core.script.directive import Action, Query, Watch
 from raft_core.sim.intervention import Intervention, Refusal
 from raft_core.sim.timeline import Branch
 
@@ -200,6 +202,8 @@ async def intervene(room: Room, viewer: Viewer, frame: Intervene) -> ServerFrame
         await room.give_way()
     if isinstance(action, Query):
         return await _ask(room, viewer, frame, action)
+    if frame.preview:
+        return refused_frame(frame.request, action, Refusal("preview", Parts.preview_only()), viewer.words)
     async with room.writing():
         room.check_steps()
         if not isinstance(action, Intervention):
@@ -254,10 +258,19 @@ async def _ask(room: Room, viewer: Viewer, frame: Intervene, query: Query) -> Se
     """Answer a query about the run on the screen, unless that could give away the answer to an open question."""
     check_question(room)
     run = (await find_shown_run(room, frame.branch, frame.preview)).run
-    async with room.writing():
-        position = run.branch.last_position if frame.preview or frame.position is None else frame.position
-        check_position(run.branch, position)
-        return await answer_query(room, run, position, query, frame.request, viewer.words)
+    position = run.branch.last_position if frame.preview or frame.position is None else frame.position
+    check_position(run.branch, position)
+    # The room may go on while a fork of its run is read.
+    reply = await answer_query(room, run.fork(run.branch.last_position), position, query, frame.request, viewer.words)
+    return reply.model_copy(update={"branch": frame.branch}) if isinstance(reply, Accepted) else reply
+
+
+def is_analysis(frame: AnyBrowserFrame) -> bool:
+    """Return whether a frame changes nothing and may take long, so that later frames need not wait for its reply."""
+    if isinstance(frame, Intervene):
+        with suppress(ScriptError):
+            return isinstance(parse_directive(frame.directive), Watch)
+    return isinstance(frame, AnalysisRequest)
 
 
 async def act(room: Room, viewer: Viewer, frame: Act) -> ServerFrame:

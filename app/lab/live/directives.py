@@ -49,7 +49,7 @@ async def run_directive(room: Room, branch: Branch, action: Action, who: str = W
 
 
 async def evaluate(room: Room, view: View, predicate: Predicate) -> bool:
-    """Return whether a predicate holds, running its trials in slices. The caller must hold the write lock."""
+    """Return whether a predicate holds, running its trials in slices."""
     for name in list_trials(predicate):
         deadline, holds = 0.0, True
         for holds in TRIALS[name](view.world):

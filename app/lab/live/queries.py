@@ -32,7 +32,7 @@ class Queries(Texts):
 async def answer_query(
     room: Room, run: Run, position: int, query: Query, request: int, words: Words
 ) -> Accepted | Refused:
-    """Answer a query about a position of a run. A false claim is refused. The caller must hold the write lock."""
+    """Answer a query about a position of a run. A false claim is refused."""
 
     def accept(says: Phrase, lines: list[str]) -> Accepted:
         return Accepted(request=request, branch=run.branch.id, position=position, says=words(says), lines=lines)

@@ -8,7 +8,6 @@ from app.common.errors import RequestError
 from app.common.texts import Errors
 from app.common.wire.browser import Preview, PreviewMove, read_frame
 from app.lab.live.alternatives import play_preview
-from app.lab.live.answers import run_of
 from app.lab.live.recording import header_of, trace_in_slices
 from app.lab.live.room import Room
 from app.lab.live.timing import play_moved_run
@@ -50,7 +49,7 @@ async def find_shown_run(room: Room, branch_id: str | None, preview_text: str) -
     """Return a preview, or else a branch, by default the active one. Raises RequestError if the room refuses that."""
     if not preview_text:
         stream = room.broadcast.active if branch_id is None else room.broadcast.stream(branch_id)
-        return ShownRun(room, run_of(room, stream.branch), is_preview=False)
+        return ShownRun(room, Run(room.session, stream.branch, stream.status), is_preview=False)
     preview = _read_preview(preview_text, room)
     branch = room.broadcast.stream(preview.branch).branch
     if isinstance(preview, Preview):

@@ -18,10 +18,10 @@ from app.common.http.websocket_frames import DIRECT
 from app.common.monitoring.logging_json import LOGGER
 from app.common.texts import Errors, Legal
 from app.common.wire import PROTOCOL
-from app.common.wire.browser import AnalysisRequest, AnyBrowserFrame, CancelRequest, Resume, Seek, Sync, read_frame
+from app.common.wire.browser import AnyBrowserFrame, CancelRequest, Resume, Seek, Sync, read_frame
 from app.common.wire.server import Accepted
 from app.lab.context import LabContext
-from app.lab.live.commands import handle_frame
+from app.lab.live.commands import handle_frame, is_analysis
 from app.lab.live.room import Room
 from app.lab.live.viewer import Viewer
 from app.lab.routes.connections import (
@@ -160,11 +160,11 @@ class _Reader:
             for task, request in self._analyses.items():
                 if request == frame.number:
                     task.cancel()
-        elif isinstance(frame, AnalysisRequest):
+        elif is_analysis(frame):
             if len(self._analyses) >= MAX_ANALYSES:
                 await asyncio.wait(self._analyses, return_when=asyncio.FIRST_COMPLETED)
             task = asyncio.create_task(self._answer(frame))
-            self._analyses[task] = frame.request
+            self._analyses[task] = getattr(frame, "request", -1)
             task.add_done_callback(self._analyses.pop)
             # The task starts now, and so sees the run as it is before the next frame.
             await self._room.give_way()

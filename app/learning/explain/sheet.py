@@ -234,11 +234,11 @@ def demonstration_document(script: Path, words: Words = ENGLISH) -> dict[str, An
 def challenge_document(challenge: RuleChallenge) -> dict[str, Any]:
     """Return a challenge as data, which the browser puts into words."""
     scenario, prepared = challenge.set_up.scenario, run_silently(challenge.set_up)
-    world = prepared.session.world(prepared.branch)
+    world, records = prepared.session.world(prepared.branch), prepared.session.timeline.recorded(prepared.branch)
     return {
         "goal": challenge.goal,
         "set_up": format_script(challenge.set_up),
-        "set_up_end": world.position,
+        "set_up_lines": {str(each.position): each.directive for each in records},
         "leader": next((each.node.name for each in leaders_of(world)), None),
         "moves": [move.directive for move in challenge.moves],
         "servers": len(scenario.servers) + len(scenario.learners),

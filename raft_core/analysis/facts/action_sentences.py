@@ -27,7 +27,7 @@ from raft_core.units import format_percent, parse_range, told_duration
 from raft_core.variant import find
 
 
-class Actions(Texts):
+class Interventions(Texts):
     """The sentences of actions."""
 
     no_change = Text("This action changed nothing.")
@@ -72,8 +72,8 @@ class Links(Texts):
     healed_both_ways = Text("The link between {one} and {other} was healed.")
     healed_to = Text("{server}'s links to {others} were healed.")
     many_healed = Text("{number} links were healed.")
-    changed = Text("Messages from {source} to {target} now {changes}.")
-    changed_both_ways = Text("Messages between {source} and {target} now {changes}.")
+    changed = Text("From now on, messages from {source} to {target} {changes}.")
+    changed_both_ways = Text("From now on, messages between {source} and {target} {changes}.")
     take = Text("take {time}")
     are_lost = Text("are lost {share} of the time")
     are_duplicated = Text("are duplicated {share} of the time")
@@ -113,32 +113,34 @@ class Changed(Texts):
 
 
 CHANGES: Final = {
-    ADD_VOTER: Actions.addition,
-    ADD_LEARNER: Actions.learner,
-    PROMOTE: Actions.promotion,
-    REMOVE: Actions.removal,
-    RECONFIGURE: Actions.voters,
+    ADD_VOTER: Interventions.addition,
+    ADD_LEARNER: Interventions.learner,
+    PROMOTE: Interventions.promotion,
+    REMOVE: Interventions.removal,
+    RECONFIGURE: Interventions.voters,
 }
-LINK_TEXTS: Final = {
+LINK_TEXTS: Final[dict[type, tuple[Text, Text, Text, Text]]] = {
     LinkCut: (Links.cut, Links.cut_both_ways, Links.cut_from, Links.many_cut),
     LinkHealed: (Links.healed, Links.healed_both_ways, Links.healed_to, Links.many_healed),
 }
 
 
-def describe_action(timeline: Timeline, branch: Branch, action: RunAction) -> Phrase:
-    """Describe an action by all of its lines, and by what it found."""
-    before = after = timeline.world(branch, action.first - 1)
+def describe_action(timeline: Timeline, branch: Branch, action: RunAction, before: World | None = None) -> Phrase:
+    """Describe an action by all of its lines. A caller that has the world `before` it saves recomputing that."""
+    before = after = before or timeline.world(branch, action.first - 1)
     steps: list[Step] = []
     for _ in action.records:
         after, step = timeline.successor(branch, after)
         steps.append(step)
     match action.records[-1].intervention:
         case done.Wipe(server=server) if len(steps) > 1:
-            return Actions.crashed_and_wiped(server_name(server))
+            return Interventions.crashed_and_wiped(server_name(server))
         case done.Restart(server=server) if before.server(server).wiped and not after.server(server).node.current_term:
-            return Actions.restarted_empty(server_name(server))
+            return Interventions.restarted_empty(server_name(server))
     if action.kind in ("cut", "repair"):
         return _describe_sides(before, after) or _describe_link_action(steps, after)
+    if action.kind == "change" and len(steps) > 1:
+        return _join([describe_line(steps[0]), describe_links(steps[1:])])
     if action.kind == "delivery" and (effect := main_event(steps[0].events)) and (says := tell(effect)):
         return _join([describe_line(steps[0]), says])
     return describe_line(steps[0])
@@ -154,21 +156,23 @@ def describe_line(step: Step) -> Phrase:
     """Describe the line that caused a step, where the rest of its run isn't at hand."""
     match line := step.cause.intervention:
         case done.ChangeDisk():
-            return Actions.disk_speed(server=server_name(line.server), time=_describe_range(line.fsync))
+            return Interventions.disk_speed(server=server_name(line.server), time=_describe_range(line.fsync))
         case done.ChangeLink():
             return _describe_link_change(line)
         case done.ExpireElectionTimer():
-            return Actions.timed_out(server_name(line.server))
+            return Interventions.timed_out(server_name(line.server))
         case done.ExpireHeartbeatTimer():
-            return Actions.heartbeats(server_name(line.server))
+            return Interventions.heartbeats(server_name(line.server))
         case done.ChangeElectionTimeout():
-            return Actions.own_timeout(server=server_name(line.server), time=_describe_range(line.election_timeout))
+            return Interventions.own_timeout(
+                server=server_name(line.server), time=_describe_range(line.election_timeout)
+            )
         case done.ChangeMembership(change=change):
             return CHANGES[change.verb](server_names(change.servers))
         case done.TransferLeadership():
-            return Actions.transfer(server_name(line.target))
+            return Interventions.transfer(server_name(line.target))
         case done.ForceNewCluster():
-            return Actions.forced(server_name(line.server))
+            return Interventions.forced(server_name(line.server))
         case done.SetSetting():
             return _join(describe_setting(each) for each in step.events if isinstance(each, SettingChanged))
         case done.HealEverything() if step.events:
@@ -180,14 +184,14 @@ def describe_line(step: Step) -> Phrase:
     if step.cause.flight is not None:
         message = step.cause.flight.message
         source, target = server_name(message.source), server_name(message.target)
-        return Actions.delivered(source=source, message=message_name(message), target=target)
+        return Interventions.delivered(source=source, message=message_name(message), target=target)
     invoked = find_event(step, ClientInvoked)
     if invoked and isinstance(line, done.InvokeClient) and line.to:
         request = describe_request(parse_words(invoked.words))
-        return Actions.asked_server(client=invoked.client, server=server_name(line.to), request=request)
+        return Interventions.asked_server(client=invoked.client, server=server_name(line.to), request=request)
     # An action's own event comes before its effects.
     event = invoked or find_event(step, SnapshotTaken) or next(iter(step.events), None)
-    return (tell(event) if event else None) or Actions.no_change()
+    return (tell(event) if event else None) or Interventions.no_change()
 
 
 def describe_setting(change: SettingChanged) -> Phrase:
@@ -201,15 +205,20 @@ def describe_setting(change: SettingChanged) -> Phrase:
     if setting.kind in ("range", "duration"):
         value = _describe_range(parse_range(value))
     if server:
-        return Actions.own_timeout(server=server, time=value)
+        return Interventions.own_timeout(server=server, time=value)
     text: Text = getattr(Changed, key)
     return text(name_variants(value.split(",")) if key == "variant" else value)
 
 
 def name_variants(names: Iterable[str]) -> str:
-    """Return the titles of some variants, as *Break a rule* lists them. A browser translates each by its `variant`."""
-    by_title = {find(name).title: name for name in names}
-    return listed([Actions.title(title=translatable(title), variant=name) for title, name in by_title.items()])
+    """Return the titles of some variants, as *Break a rule* lists them."""
+    return listed([_quote_title(name) for name in {find(name).title: name for name in names}.values()])
+
+
+def _quote_title(variant: str) -> Phrase:
+    # A title has no key, so a browser finds its translation by the variant's name.
+    says = Interventions.title(translatable(find(variant).title))
+    return Phrase(says, says.key, says.english, {**says.values, "variant": variant})
 
 
 def _describe_sides(before: World, after: World) -> Phrase | None:
@@ -221,7 +230,9 @@ def _describe_sides(before: World, after: World) -> Phrase | None:
     if not away and not after.network.has_cuts:
         return Links.all_healed()
     if len(away) > 1 or (away and len(away[0]) == len(main)):
-        groups = reduce(lambda first, second: Actions.groups(first=first, second=second), map(server_names, sides))
+        groups = reduce(
+            lambda first, second: Interventions.groups(first=first, second=second), map(server_names, sides)
+        )
         return Links.split(groups)
     stayed = max(old, key=lambda side: len(set(side) & set(main)))
     rejoined = [server for server in main if server not in stayed]
@@ -239,7 +250,7 @@ def _describe_link_action(steps: list[Step], after: World) -> Phrase:
     """Describe changes to links that leave the sides as they were."""
     events = [each for step in steps for each in step.events if isinstance(each, (LinkCut, LinkHealed))]
     if not events:
-        return Actions.no_change()
+        return Interventions.no_change()
     if not after.network.has_cuts and (after.network.is_plain or len(events) > 2):
         return Links.all_healed()
     last = events[-1]
@@ -266,7 +277,7 @@ def describe_links(steps: list[Step]) -> Phrase:
             sentences.append(of_server(server=server_name(hub), others=others))
         elif ends:
             sentences.append(many(len(pairs)))
-    return _join(sentences or [Actions.no_change()])
+    return _join(sentences or [Interventions.no_change()])
 
 
 def _describe_link_change(line: done.ChangeLink) -> Phrase:
@@ -279,8 +290,8 @@ def _describe_link_change(line: done.ChangeLink) -> Phrase:
 
 def _describe_range(bounds: tuple[int, int]) -> str:
     low, high = map(told_duration, bounds)
-    return low if low == high else Actions.between(low=low, high=high)
+    return low if low == high else Interventions.between(low=low, high=high)
 
 
 def _join(sentences: Iterable[Phrase]) -> Phrase:
-    return reduce(lambda first, second: Actions.then(first=first, second=second), sentences)
+    return reduce(lambda first, second: Interventions.then(first=first, second=second), sentences)

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Final, Literal, TypeAlias
 
+from raft_core.ids import ServerId
 from raft_core.sim import intervention as done
 from raft_core.sim.intervention import CutLink, HealLink, Intervention, Isolate, Partition
 from raft_core.sim.timeline import Branch, Recorded, Timeline
@@ -121,7 +122,6 @@ def _may_follow(earlier: Recorded, record: Recorded) -> bool:
     if isinstance(line, done.Wipe):
         return before == done.Crash(line.server)
     if isinstance(line, Partition):
-        # Servers are dragged away one by one.
         return isinstance(before, (Isolate, Partition))
     if isinstance(line, CutLink):
         return isinstance(before, (CutLink, done.ChangeMembership))
@@ -131,6 +131,9 @@ def _may_follow(earlier: Recorded, record: Recorded) -> bool:
 def _continues(timeline: Timeline, branch: Branch, earlier: Sequence[Recorded], record: Recorded) -> bool:
     """Return whether a line that may follow the last of some lines belongs to their action."""
     first, line = earlier[0].intervention, record.intervention
+    if isinstance(line, Partition):
+        # Servers are dragged away one by one, so the side of the first one grows.
+        return isinstance(first, Isolate) and _find_side(earlier[-1], first.server) < _find_side(record, first.server)
     if not isinstance(line, (CutLink, HealLink)):
         return True
     if isinstance(first, done.ChangeMembership):
@@ -143,6 +146,11 @@ def _continues(timeline: Timeline, branch: Branch, earlier: Sequence[Recorded], 
     if any(each.one_way for each in (*links, line)):
         # To turn a one-way cut around, one direction is cut and the other is healed.
         return isinstance(line, HealLink) and all({e.source, e.target} == {line.source, line.target} for e in links)
-    # Healing one side of a partition can involve any links. All other gestures change the links of one server.
-    shared = {line.source, line.target}.intersection(*[(each.source, each.target) for each in links])
-    return isinstance(first, HealLink) or bool(shared)
+    # Healing one side of a partition involves the links of several servers. All other gestures change those of one.
+    ends, others = {line.source, line.target}, [(each.source, each.target) for each in links]
+    return any(map(ends.intersection, others)) if isinstance(first, HealLink) else bool(ends.intersection(*others))
+
+
+def _find_side(record: Recorded, server: ServerId) -> set[ServerId]:
+    groups = record.intervention.groups if isinstance(record.intervention, Partition) else ()
+    return next((set(group) for group in groups if server in group), {server})

@@ -26,7 +26,7 @@ ABOUT_LEADERS: Final = ("election_safety", "leader_completeness")
 
 
 @dataclass(slots=True, frozen=True)
-class Loss:
+class WriteLoss:
     """A lost write. It is `replaced` where another entry has its index, and `passed` where that index is committed.
 
     It `is_disputed` while it is still committed on some of its `holders`, and no newest leader lacks it.
@@ -41,14 +41,14 @@ class Loss:
 class LossJudge:
     """The judge of the acknowledged writes in one world.
 
-    `is_broken` says that a property has been violated. `unknown_logs` are the logs that an imported run does not show.
+    `is_broken` says that a property was violated or a disk lost. `unknown_logs` are those that an import does not show.
     """
 
     def __init__(self, world: World, *, is_broken: bool, unknown_logs: Collection[ServerId] = ()) -> None:
         self._world, self._is_broken, self._unknown_logs = world, is_broken, unknown_logs
         self._nodes = [server.node for server in world.members()]
 
-    def find_loss(self, write: Command, index: int, held_by: Collection[str] | None = None) -> Loss | None:
+    def find_loss(self, write: Command, index: int, held_by: Collection[str] | None = None) -> WriteLoss | None:
         """Report a write if another entry is committed in its place, no log has it, or the leader read without it.
 
         If the write was lost before, `held_by` are the servers that had it then.
@@ -66,7 +66,7 @@ class LossJudge:
         if not (passed or is_nowhere or any(self._has_read_without(node, write) for node in without)):
             return None
         is_kept = not without and any(node.commit_index >= index for node in holders)
-        return Loss([node.id for node in holders], replaced, passed, is_kept)
+        return WriteLoss([node.id for node in holders], replaced, passed, is_kept)
 
     def has(self, node: Node, write: Command, index: int, held_by: Collection[str] | None = None) -> bool:
         """Return whether a server has the write that took effect at an index."""
@@ -95,9 +95,10 @@ def list_acknowledged_writes(checks: Checks) -> list[Call]:
     return [call for call in checks.history if call.completed != PENDING and call.command.op != "get"]
 
 
-def find_losses(world: World, checks: Checks) -> dict[Call, Loss]:
+def find_losses(world: World, checks: Checks) -> dict[Call, WriteLoss]:
     """Return the acknowledged writes of a run that are lost, also those that are no longer recent."""
-    judge = LossJudge(world, is_broken=any(each.property != "liveness" for each in checks.findings))
+    is_broken = bool(checks.committed_at_wipe) or any(each.property != "liveness" for each in checks.findings)
+    judge = LossJudge(world, is_broken=is_broken)
     losses = {}
     for call in list_acknowledged_writes(checks):
         write, index = call.command, call.index
@@ -112,7 +113,7 @@ def find_losses(world: World, checks: Checks) -> dict[Call, Loss]:
 def count_replaced_writes(world: World, checks: Checks) -> int:
     """Count the acknowledged writes at whose index a server has applied something else.
 
-    Grades depend on the predicate `lost_writes`, so this keeps its released meaning, which is narrower than a `Loss`.
+    Grades depend on the predicate `lost_writes`, so this keeps its released, narrower meaning.
     """
 
     def is_replaced(write: Call, node: Node) -> bool:

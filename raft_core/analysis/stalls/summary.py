@@ -153,7 +153,7 @@ def _describe_too_few(world: World, servers: Sequence[Server]) -> Phrase:
     tally = count(world, node, working)
     if len(tally.counts) > 1:
         return Stalls.too_few_joint()
-    if tally.is_reached or not tally.counts:
+    if tally.is_reached or not counted_voters(world, node):
         return Stalls.no_informed_voter()
     return Stalls.too_few(working=tally.counts[0], voters=len(counted_voters(world, node)), needed=tally.needed[0])
 

@@ -37,8 +37,8 @@ def action_at(history: History, position: int, *servers: ServerId) -> CausalMome
     ends = Counter(server for link in links for server in (link.source, link.target))
     servers = servers or tuple(filter(None, [step.cause.server]))
     shown = tuple(dict.fromkeys([*(server for server, _ in ends.most_common()), *servers]))
-    says, directive = describe_action(timeline, history.run.branch, action), action.script
-    return CausalMoment(action.last, step.time_us, "action", says, shown, directive=directive)
+    says = describe_action(timeline, history.run.branch, action, history.world(action.first - 1))
+    return CausalMoment(action.last, step.time_us, "action", says, shown, directive=action.script)
 
 
 def victory_of(history: History, period: LeaderPeriod) -> CausalMoment:

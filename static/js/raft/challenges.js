@@ -13,7 +13,7 @@ import { describeMove } from "./move_sentences.js";
  * @property {string} goal a kind of harm, or "no_harm"
  * @property {string} idea the first hint
  * @property {string} set_up the script of the cluster for which the moves are known
- * @property {number} set_up_end the position at which that script ends
+ * @property {Record<number, string>} set_up_lines its actions, by position
  * @property {string|null} leader the server that leads then
  * @property {string[]} moves lines of script
  * @property {number} servers the size of that cluster
@@ -105,7 +105,7 @@ export const describeStart = ({ leader: id }) => id ? t("{id} starts as the lead
  * @param {import("../generated/state.js").Step|null|undefined} step
  */
 export const isSettingUp = (challenge, step) =>
-  Boolean(challenge && step?.action && !step.cause.who && step.position <= challenge.set_up_end);
+  Boolean(step?.action && challenge?.set_up_lines[step.position] === step.cause.directive);
 
 /**
  * @param {Challenge} challenge

@@ -66,7 +66,7 @@ CAUSES = {
         Stalls.follower_wiped,
         ["crash S1; restart S1"],
     ),
-    "all wiped": (f"{THREE}; {LED}; {for_all('crash {0}; wipe {0}; restart {0}')}; run 1s", Cures.loses, ["force S1"]),
+    "all wiped": (f"{THREE}; {LED}; {for_all('crash {0}; wipe {0}; restart {0}')}; run 1s", Stalls.wiped, ["force S1"]),
     "blocking disks": (
         f"{THREE} blocking_disk=on; {LED}; disk S2 hang; disk S3 hang; client c2 put k 2; run 100ms",
         Attempts.disk_stopped,

@@ -22,15 +22,15 @@ from raft_core.units import told_duration
 from raft_core.variant import find
 
 CHANGES = {
-    "actions.addition": ADD_VOTER,
-    "actions.learner": ADD_LEARNER,
-    "actions.promotion": PROMOTE,
-    "actions.removal": REMOVE,
-    "actions.voters": RECONFIGURE,
+    "interventions.addition": ADD_VOTER,
+    "interventions.learner": ADD_LEARNER,
+    "interventions.promotion": PROMOTE,
+    "interventions.removal": REMOVE,
+    "interventions.voters": RECONFIGURE,
 }
 EVENTS = {
     "events.asked": (happened.ClientInvoked, {}),
-    "actions.asked_server": (happened.ClientInvoked, {}),
+    "interventions.asked_server": (happened.ClientInvoked, {}),
     "events.asked_again": (happened.ClientRetried, {}),
     "events.answered": (happened.ClientCompleted, {"outcome": "ok"}),
     "events.refused": (happened.ClientCompleted, {"outcome": "refused"}),
@@ -45,7 +45,7 @@ EVENTS = {
     "events.message_delayed": (happened.MessageDelayed, {}),
     "events.message_doubled": (happened.MessageDuplicated, {}),
     "events.resumed": (happened.ServerResumed, {}),
-    "actions.transfer": (happened.TransferStarted, {}),
+    "interventions.transfer": (happened.TransferStarted, {}),
 }
 """The sentences that leave no trace in the world, with the event that the step must have."""
 
@@ -89,7 +89,7 @@ class Claim:
 
 def check_moment(session, moment):
     """Compare what a moment says with the world at its position."""
-    if moment.says.key == "actions.then":
+    if moment.says.key == "interventions.then":
         for says in moment.says.values.values():
             check_moment(session, replace(moment, says=says))
         return
@@ -117,7 +117,7 @@ def check_title(session, step):
     moment = CausalMoment(step.position, step.time_us, "action", says, directive=step.cause.directive)
     assert "variant" not in says
     assert not re.search(r"\b(put|get|append) [xy]\b", says)
-    if says.key.startswith(("links.", "actions.", "changed.")):
+    if says.key.startswith(("links.", "interventions.", "changed.")):
         check_moment(session, moment)
 
 
@@ -132,9 +132,9 @@ def check_event(claim):
         return None
     if claim.key not in EVENTS:
         return NotImplemented
-    if claim.key == "actions.asked_server":
+    if claim.key == "interventions.asked_server":
         assert claim.step.cause.intervention.to == claim.named.pop("server")[0].id
-    if claim.key in ("events.asked", "actions.asked_server"):
+    if claim.key in ("events.asked", "interventions.asked_server"):
         assert (
             describe_request(claim.world.clients[claim.values["client"]].operation.command) == claim.values["request"]
         )
@@ -158,8 +158,8 @@ def check_server(claim):
             assert (claim.earlier(server).up, server.up) == (True, False)
         case "events.restarted":
             assert (claim.earlier(server).up, server.up) == (False, True)
-        case "actions.crashed_and_wiped" | "actions.restarted_empty":
-            assert (server.up, server.node.current_term) == (claim.key == "actions.restarted_empty", 0)
+        case "interventions.crashed_and_wiped" | "interventions.restarted_empty":
+            assert (server.up, server.node.current_term) == (claim.key == "interventions.restarted_empty", 0)
         case "events.paused":
             assert (claim.earlier(server).paused, server.paused) == (False, True)
         case "events.lost_disk":
@@ -167,12 +167,12 @@ def check_server(claim):
         case "events.disk_full" | "events.disk_hangs":
             assert server.disk
             assert (server.disk == "full") == (claim.key == "events.disk_full")
-        case "actions.disk_speed":
+        case "interventions.disk_speed":
             assert all(told_duration(each) in claim.values["time"] for each in server.fsync)
         case "events.clock_changed":
             assert server.clock_percent == claim.values["percent"] != claim.earlier(server).clock_percent
-        case "actions.own_timeout":
-            assert server.election_timeout != claim.earlier(server).election_timeout
+        case "interventions.own_timeout":
+            assert all(told_duration(each) in claim.values["time"] for each in server.election_timeout)
         case "moments.still_waits":
             assert claim.world.clients[claim.values["client"]].pending
         case _:
@@ -247,7 +247,7 @@ def check_election(claim):
             assert (node.voted_for, node.current_term) == (claim.first("candidate").id, values["term"])
         case "events.stepped_down":
             assert claim.earlier(claim.server).node.role.kind == LEADER != node.role.kind
-        case "actions.timed_out":
+        case "interventions.timed_out":
             assert claim.moment.directive == f"timeout {node.name}"
         case "moments.still_asks":
             assert node.role.kind in (CANDIDATE, PRE_CANDIDATE)
@@ -357,12 +357,12 @@ def check_origin(claim):
             assert claim.world.settings.variant
         case "changed.variant_none":
             assert not claim.world.settings.variant
-        case "actions.heartbeats":
+        case "interventions.heartbeats":
             assert claim.moment.directive == f"heartbeat {claim.server.node.name}"
-        case "actions.delivered":
+        case "interventions.delivered":
             message = claim.step.cause.flight.message
             assert (message.source, message.target) == (claim.first("source").id, claim.first("target").id)
-        case "actions.no_change":
+        case "interventions.no_change":
             assert not claim.step.events
         case "moments.set_up":
             assert claim.moment.position == 0

@@ -31,8 +31,8 @@ CHANGE = {"answer": 0, "action": 1, "with_raft": False}
 SUBJECT = {"server": None, "index": 0, "now": 0, "is_stall": False, "client": ""}
 INTERVENTION = {"type": "intervene", "request": 1, "directive": "cut S1-S2"}
 LEGAL: list[dict[str, Any]] = [
-    {**INTERVENTION, "branch": "main", "position": None, "shown_us": None, "is_whole": False},
-    {**INTERVENTION, "branch": "A", "position": 12, "shown_us": 1_500, "is_whole": True},
+    {**INTERVENTION, "branch": "main", "position": None, "shown_us": None, "is_whole": False, "then": []},
+    {**INTERVENTION, "branch": "A", "position": 12, "shown_us": 1_500, "is_whole": True, "then": ["wipe S1"]},
     {
         "type": "act",
         "request": 1,

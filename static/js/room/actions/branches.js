@@ -2,6 +2,7 @@
 
 /** @import { Lab } from "../lab.js" */
 
+import { isSettingUp } from "../../raft/challenges.js";
 import { ask } from "../lab.js";
 import { firstDifference, sharedSteps } from "../../state/comparison.js";
 import { t } from "../../words/translate.js";
@@ -31,10 +32,11 @@ export const lastIntervention = (store, branch) => lastAction(store, branch)?.po
 export function undo(lab) {
   const { playhead, store, uiState } = lab;
   const { branch } = playhead;
-  const { position: last = 0, action: { first = 0 } = {} } = lastAction(store, branch) ?? {};
+  const step = lastAction(store, branch);
+  const { position: last = 0, action: { first = 0 } = {} } = step ?? {};
   // In a lesson with turns, the earlier steps are not the learner's moves, and the learner sees no branches.
   const hasTurns = uiState.needs?.hasTurns;
-  if (!last || (hasTurns && last <= (uiState.began.at(-1) ?? 0))) {
+  if (!last || isSettingUp(uiState.challenge, step) || (hasTurns && last <= (uiState.began.at(-1) ?? 0))) {
     return lab.notify({ says: t("Nothing to undo yet.") });
   }
   if (!mayAct(lab)) return;

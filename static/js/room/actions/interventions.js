@@ -79,9 +79,9 @@ export function continueIntervention(lab, { request, branch, position, followed 
   if (!intervention) return;
   lab.interventions.delete(request);
   const [lines, first] = [intervention.lines.slice(followed), intervention.first ?? position - followed];
-  // The line has changed the user's own run, which takes the place of a preview.
+  // The strip and the runs with Raft's rule were about the run before this line.
   Object.assign(lab.uiState, { otherRun: null, timing: null });
-  if (lines.length > 0) return sendLine(lab, { ...intervention, lines, first, preview: null }, branch, null);
+  if (lines.length > 0) return sendLine(lab, { ...intervention, lines, first }, branch, null);
   intervention.accepted?.({ branch, position });
   // The notice about a new branch has its own Undo. Beginners do not get that notice.
   const hasNotice = branch !== intervention.branch && !intervention.isHeldBack &&

@@ -178,7 +178,7 @@ export function createLineFinder() {
     vm = run;
     const wanted = `${usesPlainWords(vm)} ${isInventing(vm)} ${
       isFreePlay(vm)
-    } ${hasRulebook()} ${vm.challenge?.set_up_end}`;
+    } ${hasRulebook()} ${vm.challenge?.variant}`;
     if (wanted !== wording) [wording, known] = [wanted, new WeakMap()];
     return fold.sync(`${vm.branch} ${vm.origin?.position} ${wording}`, vm.steps).lines;
   };

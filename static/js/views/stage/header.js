@@ -6,6 +6,7 @@
 import { canSend } from "../../input/gestures.js";
 import { button } from "../../page/buttons.js";
 import { classes, html, icon, mount, render } from "../../page/html.js";
+import { isSettingUp } from "../../raft/challenges.js";
 import { anythingToHeal } from "../../raft/links.js";
 import { MANUAL_FAILOVER } from "../../raft/members.js";
 import { knownVariant, rulebook } from "../../raft/rulebook.js";
@@ -102,9 +103,11 @@ const HARMLESS = ["request", "delivery", "heartbeat", "setting", "rule"];
  * @param {ViewModel} vm
  * @param {Step[]} actions the branch's steps that belong to an action
  */
-function findUndoable({ lesson, actedAt, began = [] }, actions) {
+function findUndoable({ lesson, actedAt, began = [], challenge, setUpEnd = 0, verbs }, actions) {
   const last = actions.at(-1);
-  if (last?.cause.who !== "learner") return undefined;
+  if (last?.cause.who !== "learner" || last.position <= setUpEnd || verbs || isSettingUp(challenge, last)) {
+    return undefined;
+  }
   const fault = lesson && actions.findLast(({ action }) => !HARMLESS.includes(action?.kind ?? ""));
   return !lesson || (fault && fault.position > Math.max(actedAt ?? 0, began.at(-1) ?? 0)) ? last : undefined;
 }

@@ -8,7 +8,7 @@
 import { setAttribute, svg } from "../../page/elements.js";
 import { groupsOf } from "../../raft/links.js";
 import { MANUAL_FAILOVER } from "../../raft/members.js";
-import { statusOf } from "../../raft/status.js";
+import { isWorking, statusOf } from "../../raft/status.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { hidesCounts } from "../../state/view_model.js";
 import { t, tc } from "../../words/translate.js";
@@ -55,13 +55,15 @@ export function describeSide(ids, isMain, vm, state) {
   }
   const { verdict, counts, informed } = side;
   const share = describeCounts(counts);
+  // A server that is down looks absent, but a paused one seems to count.
+  const hasIdle = ids.some((id) => state.servers[id].up && !isWorking(state, id));
   const count = counts.length > 1
     ? [share]
     : informed
     ? [t("{present} of its {voters} voters", { ...counts[0] }), share]
     : state.settings.variant.includes(MANUAL_FAILOVER)
     ? [t("{share} servers", { share })]
-    : [t("{count} voters", { count: share })];
+    : [...hasIdle ? [t("{count} voters working", { count: share })] : [], t("{count} voters", { count: share })];
   const look = verdict === "majority" || verdict === "enough" ? "majority" : "minority";
   return { look, lines: [describeVerdict(side), count] };
 }

@@ -150,7 +150,7 @@ async def test_the_request_in_question_is_not_offered_for_leaving_out(make_setti
 async def test_a_drag_of_two_servers_is_left_out_as_a_whole(make_settings):
     room, viewer, _ = await open_room(make_settings, "isolate S3; partition S1 | S2 S3; run 400ms")
     asked, actions = await find_answer(room, viewer, "start an election")
-    await ask(room, viewer, type="what_if", **asked, action=actions["partition S1 | S2 S3"])
+    await ask(room, viewer, type="what_if", **asked, action=actions["isolate S3; partition S1 | S2 S3"])
     assert directives_of(room) == ["timeout S1"]
 
 

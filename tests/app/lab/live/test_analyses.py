@@ -211,3 +211,27 @@ def test_every_caller_gets_the_exception_of_a_shared_computation():
     for _ in range(2):
         with pytest.raises(ZeroDivisionError):
             finish(shared.join())
+
+
+@story
+async def test_a_command_overtakes_a_query_about_the_whole_run(make_settings):
+    room, _ = await play(make_settings(max_rate=1000), "cluster S1 S2 S3; timeout S1; run 200ms")
+    last = room.branch.last_position
+    async with connect(room) as socket:
+        socket.send(1, type="intervene", directive="never stalled", branch="main", position=0)
+        socket.send(2, type="intervene", directive="isolate S1", branch="main", position=None)
+        assert (await socket.reply(2))["position"] == last + 1
+        assert 1 not in socket.replies
+        answer = await socket.reply(1)
+        assert (answer["type"], answer["branch"]) == ("accepted", "main")
+
+
+@story
+async def test_a_gesture_is_applied_up_to_the_line_that_lets_time_pass_or_is_refused(make_settings):
+    room, _ = await play(make_settings(max_rate=1000), "cluster S1 S2 S3; timeout S1; run 200ms")
+    async with connect(room) as socket:
+        for request, (server, stop) in enumerate((("S1", "run 1s"), ("S2", "restart S3"), ("S3", "no such line"))):
+            last, then = room.branch.last_position, [f"wipe {server}", stop, f"restart {server}"]
+            socket.send(request, type="intervene", directive=f"crash {server}", branch="main", position=None, then=then)
+            reply = await socket.reply(request)
+            assert (reply["followed"], reply["position"]) == (1, last + 2)

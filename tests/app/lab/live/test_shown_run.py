@@ -76,6 +76,17 @@ async def test_a_download_of_a_preview_opens_as_that_run(client, app, kind, scri
 
 
 @story
+async def test_a_download_without_a_preview_opens_at_the_branch_on_the_screen(client, app):
+    room, viewer = await enter(client, app, script=f"{LED}crash S1")
+    past = room.branch.last_position - 1
+    await ask(room, viewer, type="intervene", request=1, directive="crash S2", branch="main", position=past)
+    page, script = [await client.ask("GET", f"/api/rooms/{room.id}/{e}?key={room.watch}") for e in ("offline", "trace")]
+    assert next(each["branch"] for each in lines_of(page.text) if each.get("type") == "welcome") == room.branch.id
+    assert f"-{room.branch.id}." in script.headers["content-disposition"]
+    assert read_trace(script.text).records[-1].directive == "crash S2"
+
+
+@story
 async def test_the_offline_page_of_a_challenge_has_the_verdict_on_its_goal(client, app):
     room, viewer = await enter(client, app, script=CUT.replace("run 600ms", "run 100ms"))
     asked = {"request": 1, "branch": "main", "position": room.branch.last_position, "variant": "commits_alone"}
@@ -138,4 +149,5 @@ async def test_a_query_is_answered_at_any_moment_and_changes_nothing(make_settin
     without = json.dumps(moved(room, "crash S1", None))
     assert (await query("expect leader = S1", None, preview=without))["type"] == "accepted"
     assert (await query("expect leader = S1", None))["type"] == "refused"
+    assert (await query("crash S2", None, preview=without))["rule"] == "preview"
     assert (list(room.session.timeline.branches), room.branch.last_position) == (["main"], last)

@@ -59,7 +59,7 @@ def test_only_the_server_that_skipped_an_entry_is_marked():
     end = pictures(script, subjects=["client"], lessonStep="a")[-1]
     assert end["tags"] == {"S1": [], "S2": [], "S3": ["lacks x = 2"]}
     assert end["answers"][:2] == ["Write x = 3: OK", "Write x = 2: OK, but lost on S3"]
-    assert "was stored" not in pictures(script, awaitsAnswer=True)[-1]["first"]
+    assert "was stored" not in pictures(script, awaitsAnswer=True, lessonStep="a")[-1]["first"]
 
 
 def test_a_write_that_only_one_of_two_leaders_lacks_is_lost_on_that_one():
@@ -73,10 +73,10 @@ def test_a_write_that_only_one_of_two_leaders_lacks_is_lost_on_that_one():
 
 def test_a_stale_local_read_is_the_headline_until_the_next_move():
     script = f"{THREE}{WRITTEN}isolate S3; client c1 put x 2; run 1s; client c2 get x read=local to=S3; crash S2"
-    steps = pictures(script)
+    steps = pictures(script, lessonStep="a")
     assert steps[-1]["first"] == "A client read x = 1 after x = 2 was acknowledged."
     assert steps[-1]["second"].startswith("No Raft property is broken")
-    assert pictures(script, movedAt=len(steps))[-1]["first"].startswith("S2 crashed")
+    assert pictures(script, movedAt=len(steps), lessonStep="a")[-1]["first"].startswith("S2 crashed")
 
 
 @pytest.mark.parametrize(
@@ -105,7 +105,7 @@ def test_requests_of_the_same_instant_are_listed_in_the_order_in_which_they_were
 
 
 def test_a_loss_that_no_client_has_noticed_names_the_write():
-    end = pictures(list_scripts()["counts_old_terms"].read_text(encoding="utf-8"))[-1]
+    end = pictures(list_scripts()["counts_old_terms"].read_text(encoding="utf-8"), lessonStep="a")[-1]
     assert end["second"] == "No client has noticed yet."
     assert end["tags"]["S5"][0] == "leads without x = 1"
 

@@ -89,7 +89,7 @@ def test_only_interesting_steps_are_explained_past_the_limit(
     room = played(make_settings)
     lines = lines_of(tell(recording_of_room(room, "main")))
     page = Reasons(lines)
-    kept = [step["interesting"] for step in steps_of(lines)][20:]
+    kept = [step["interesting"] or "action" in step for step in steps_of(lines)][20:]
     assert True in kept
     assert False in kept
     assert ["verdicts" in page.row("main", 21 + number) for number in range(len(kept))] == kept

@@ -74,6 +74,22 @@ def test_a_restart_that_keeps_everything_is_normal(tmp_path, capsys):
     assert (status, "Needs action" in report) == (0, False)
 
 
+@pytest.mark.parametrize("prefixes", [("[shard-a] ", "[shard-b] "), ("", "")], ids=["labeled", "unlabeled"])
+@pytest.mark.parametrize(
+    ("first", "second"),
+    [
+        (start(8, name="1"), start(3, name="1")),
+        (start(8, name="1"), start(8, index=20, commit=20, name="1")),
+        (vote(B, "1"), [*start(8, name="1"), *vote(C, "1")]),
+    ],
+    ids=["term", "entries", "vote"],
+)
+def test_namesakes_in_two_raft_groups_have_lost_nothing(first, second, prefixes, tmp_path, capsys):
+    lines = [prefix + line for prefix, group in zip(prefixes, (first, second), strict=True) for line in group]
+    status, report = check(tmp_path, capsys, lines)
+    assert (status, "so it lost" in report, "Needs action" in report) == (0, False, False)
+
+
 def test_a_short_name_is_one_server_only_if_the_members_are_given(tmp_path, capsys):
     assert check(tmp_path, capsys, two_leaders("1"))[0] == 0
     assert check(tmp_path, capsys, two_leaders("1"), "--members", f"1,{B},{C}")[0] == 1

@@ -49,7 +49,8 @@ class Summary:
 
     def __init__(self, log: ServiceLog) -> None:
         self._log = log
-        self._losses = find_losses(log.lines)
+        self._evidence = GroupEvidence(log.lines, log.members)
+        self._losses = [each for each in find_losses(log.lines) if self._evidence.is_one_server(each.before, each.line)]
         for line, losses in groupby(self._losses, key=lambda loss: loss.line):
             line.loss = " ".join(f"{line.server} {loss.says}." for loss in losses)
         self.opening = describe(log)
@@ -100,16 +101,14 @@ class Summary:
         """Find lost state, two leaders of a term and two votes in it. Return how many lines could have disagreed."""
         log, lines = self._log, self._log.lines
         doubt = "these lines may belong to different Raft groups" if OTHER_LINES in log.title else ""
-        evidence = GroupEvidence(lines, log.members)
-        losses = [each for each in self._losses if evidence.is_one_server(each.before, each.line)]
-        for loss in losses[:MAX_EVENTS]:
+        for loss in self._losses[:MAX_EVENTS]:
             place, says = log.files.place(loss.line.number), f"{loss.line.server} {loss.says}"
             if loss.has_led and not doubt and int(loss.line.values["term"]) > 1:
                 self.findings.append(f"{place}: monotonic_term: {says}. See also {log.cite(loss.before)}.")
             else:
                 self.notes.append(f"{place}: {says} (see also {log.cite(loss.before)})")
         # etcd prints its role, with the term that it has read, just before its start.
-        explained = {(each.line.server, each.line.values.get("term")) for each in losses}
+        explained = {(each.line.server, each.line.values.get("term")) for each in self._losses}
         steps = (
             (before, line)
             for before, line in impossible_steps(lines)
@@ -129,7 +128,7 @@ class Summary:
         contradictions, compared = find_contradictions(lines)
         for each in contradictions:
             place, other = log.files.place(each.second.number), log.cite(each.first)
-            if reason := doubt or evidence.find_doubt(each):
+            if reason := doubt or self._evidence.find_doubt(each):
                 suggestion = f"Ambiguous: {place} suggests that {each} (see also {other})"
                 self._doubts.append(f"{suggestion}. That isn't counted as a violation: {reason}")
             else:

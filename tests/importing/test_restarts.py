@@ -41,6 +41,12 @@ LOGS = {
     "a term alone": ([*vote(B), *start(7)], "lost its saved term and vote", ""),
     "a leader's term": ([f"{A} became leader at term 8", *start(7)], "lost its saved term", "monotonic_term"),
     "two votes": ([*vote(B), *start(8), *vote(C)], "lost its saved vote", "one_vote_per_term"),
+    "a candidate's own vote": ([f"{A} became candidate at term 8", *start(8), *vote(C)], "lost its saved vote", ""),
+    "a leader's own vote": (
+        [f"{A} became leader at term 8", *start(8), *vote(C)],
+        "lost its saved vote",
+        "one_vote_per_term",
+    ),
     "a shorter log": ([*vote(B), *start(8, index=35)], "lost saved entries", ""),
     "committed entries": ([*start(8), *start(9, index=20, commit=20)], "lost saved entries", ""),
     "an empty disk": ([*vote(B), *start(0, index=0, commit=0)], "lost its saved term", ""),
@@ -88,6 +94,11 @@ def test_namesakes_in_two_raft_groups_have_lost_nothing(first, second, prefixes,
     lines = [prefix + line for prefix, group in zip(prefixes, (first, second), strict=True) for line in group]
     status, report = check(tmp_path, capsys, lines)
     assert (status, "so it lost" in report, "Needs action" in report) == (0, False, False)
+
+
+def test_asking_for_pre_votes_is_no_vote(tmp_path, capsys):
+    status, report = check(tmp_path, capsys, [f"{A} became pre-candidate at term 8", *start(8), *vote(C)])
+    assert (status, "Needs action" in report) == (0, False)
 
 
 def test_a_short_name_is_one_server_only_if_the_members_are_given(tmp_path, capsys):

@@ -21,14 +21,14 @@ _STORED: Final = re.compile(r"\b(commit|last ?index|last ?term)\"?(?:: |=)(\d{1,
 class StorageLoss:
     """A `line` which shows that its server has restarted without what it had in the line `before`.
 
-    A server may print a term or a vote just before it stores them, so a loss alone violates nothing, unless the
-    server `has_led` in the lost term.
+    A server may print a term or a vote just before it stores them, so a loss alone violates nothing. If the server
+    has led in the term, it had stored both, and `violates` may name a property.
     """
 
     before: ServiceLine
     line: ServiceLine
     says: str
-    has_led: bool = False
+    violates: str = ""
 
 
 def find_losses(lines: Sequence[ServiceLine]) -> list[StorageLoss]:
@@ -58,7 +58,7 @@ def _find_lost_terms(lines: Sequence[ServiceLine]) -> Iterator[StorageLoss]:
         if highest and has_started and (term < earlier or (is_proposal and term <= led)):
             stored = term - is_proposal
             says = f"restarted in term {stored} after it had reached term {earlier}, so it lost its saved term and vote"
-            yield StorageLoss(highest, line, says, stored < led)
+            yield StorageLoss(highest, line, says, "monotonic_term" if stored < led else "")
             highest, led = line, 0
         elif term > earlier:
             highest = line
@@ -66,7 +66,7 @@ def _find_lost_terms(lines: Sequence[ServiceLine]) -> Iterator[StorageLoss]:
 
 
 def _find_lost_votes(lines: Sequence[ServiceLine]) -> Iterator[StorageLoss]:
-    """Yield the lines that show no vote in a term in which their server had voted before a start."""
+    """Yield the lines that show no vote in a term in which their server had voted, even for itself, before a start."""
     votes: dict[str, ServiceLine] = {}
     stored: dict[str, ServiceLine] = {}
     for line in lines:
@@ -75,8 +75,11 @@ def _find_lost_votes(lines: Sequence[ServiceLine]) -> Iterator[StorageLoss]:
             # A lower term is reported as such.
             stored = {each: vote for each, vote in votes.items() if each == line.values.get("term")}
         elif state and term and state[3] == "0" and (vote := stored.pop(term[1], None)):
-            yield StorageLoss(vote, line, f"has no vote in term {term[1]} after a restart, so it lost its saved vote")
-        if line.kind == "vote" and "term" in line.values:
+            says = f"has no vote in term {term[1]} after a restart, so it lost its saved vote"
+            votes_again = vote.claims_to_lead and line.kind == "vote"
+            yield StorageLoss(vote, line, says, "one_vote_per_term" if votes_again else "")
+        is_own_vote = line.claims_to_lead or line.values.get("role") == "candidate"
+        if (line.kind == "vote" or is_own_vote) and "term" in line.values:
             votes = {line.values["term"]: line}
 
 

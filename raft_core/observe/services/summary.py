@@ -103,8 +103,8 @@ class Summary:
         doubt = "these lines may belong to different Raft groups" if OTHER_LINES in log.title else ""
         for loss in self._losses[:MAX_EVENTS]:
             place, says = log.files.place(loss.line.number), f"{loss.line.server} {loss.says}"
-            if loss.has_led and not doubt and int(loss.line.values["term"]) > 1:
-                self.findings.append(f"{place}: monotonic_term: {says}. See also {log.cite(loss.before)}.")
+            if loss.violates and not doubt and int(loss.line.values["term"]) > 1:
+                self.findings.append(f"{place}: {loss.violates}: {says}. See also {log.cite(loss.before)}.")
             else:
                 self.notes.append(f"{place}: {says} (see also {log.cite(loss.before)})")
         # etcd prints its role, with the term that it has read, just before its start.

@@ -240,6 +240,7 @@ class Waits(Texts):
     write_helps = Text("One write would release the read.")
     leader_unreachable = Text("{server} can't get a reply from {leader}.")
     wiped = Text("{leader} needs {servers}, but doesn't resend entries that were acknowledged and then lost.")
+    not_resent = Text("{leader} doesn't resend entries that {server} acknowledged and then lost.")
     held = Text("The network holds {server}'s messages to and from {servers} until they're delivered by hand.")
     in_flight = Text("{server}'s messages to or from {servers} are still on their way.")
     disk = Text("A disk write on {servers} hasn't finished.")

@@ -89,6 +89,8 @@ def _describe_obstacle(world: World, wait: Wait) -> Phrase | None:
             share = describe_share(world, node, {*counted_voters(world, node)} - {*wait.others})
             text = Answers.no_joint_majority if node.configuration.is_joint else Answers.no_majority
             return text(server=name, share=share)
+        case "wiped" if is_follower:
+            return Waits.not_resent(leader=others, server=name)
         case "wiped":
             return Waits.wiped(leader=name, servers=others)
         case "held":
@@ -139,7 +141,8 @@ def _trace_obstacle(history: History, wait: Wait, asked: int) -> list[CausalMome
     if wait.obstacle == "unreachable":
         return [moment for other in others for moment in find_separation(history, server, other, position)]
     if wait.obstacle == "wiped":
-        wipes = [action_at(history, at, each) for each in wait.others for at in history.find_wipes(each)[-1:]]
+        losers = (server,) if wait.kind == "apply" else wait.others
+        wipes = [action_at(history, at, each) for each in losers for at in history.find_wipes(each)[-1:]]
         return wipes or trace_variant(history, position)
     if wait.obstacle == "held":
         return find_delays(history, server, wait.others[0], position, by_timers=False)

@@ -168,14 +168,7 @@ def _with_missing_voters(world: World, wait: Wait, node: Node, leader: Leader) -
     if not count(world, node, {*voters} - {*absent}).is_reached:
         return replace(wait, obstacle="unreachable", others=tuple(absent))
     present = [voter for voter in missing if voter not in absent]
-    # A leader never sends an entry again that a follower has acknowledged.
-    wiped = [
-        voter
-        for voter in present
-        if wait.index
-        and voter in leader.progress
-        and leader.progress[voter].match_index > world.server(voter).node.log.last_index
-    ]
+    wiped = [voter for voter in present if wait.index and _has_lost_entries(world.server(voter).node, leader)]
     if not count(world, node, {*voters} - {*absent, *wiped}).is_reached:
         return replace(wait, obstacle="wiped", others=tuple(wiped))
     return _with_delay(world, wait, [voter for voter in present if voter not in wiped])
@@ -187,7 +180,15 @@ def _with_obstacle(world: World, wait: Wait, follower: Node) -> Wait:
         return wait
     if not _can_reply(world, follower.id, follower.leader_id, 0):
         return replace(wait, obstacle="unreachable", others=(follower.leader_id,))
+    role = world.server(follower.leader_id).node.role
+    if wait.index and isinstance(role, Leader) and _has_lost_entries(follower, role):
+        return replace(wait, obstacle="wiped", others=(follower.leader_id,))
     return _with_delay(world, wait, [follower.leader_id])
+
+
+def _has_lost_entries(follower: Node, leader: Leader) -> bool:
+    """Return whether a follower lacks entries that it has acknowledged, which a leader never sends again."""
+    return follower.id in leader.progress and leader.progress[follower.id].match_index > follower.log.last_index
 
 
 def _can_reply(world: World, asker: ServerId, server: ServerId, index: int) -> bool:

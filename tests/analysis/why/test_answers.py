@@ -340,3 +340,11 @@ def test_nothing_is_put_down_to_chance_if_all_times_are_fixed(script):
     assert "draw" not in {moment.kind for answer in answers for moment in answer.moments}
     verdicts = [each for at in range(1, 9) for each in session.timeline.explain(session.main, at)]
     assert "random" not in " ".join(clause.says for verdict in verdicts for clause in verdict.clauses)
+
+
+def test_a_read_at_a_wiped_follower_is_not_promised_a_heartbeat():
+    session = play(f"{LED}; {WRITE}; crash S2; wipe S2; restart S2; run 100ms; client c2 get x to=S2; run 400ms")
+    subject = Subject(last_position_of(session, ClientInvoked), now=session.main.last_position)
+    answer = find_answer(ask_why(session, session.main, subject), "waiting")
+    assert [each.key for each in list_sentences(answer.says)] == ["waits.apply", "waits.not_resent"]
+    assert list_actions(answer) == ["crash S2; wipe S2"]

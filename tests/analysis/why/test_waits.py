@@ -125,6 +125,8 @@ def check_obstacle(world, wait):
         match wait.obstacle:
             case "unreachable":
                 assert is_cut or not other.runs or other.disk
+            case "wiped" if wait.kind == "apply":
+                assert node.log.last_index < other.node.role.progress[node.id].match_index
             case "wiped":
                 assert other.node.log.last_index < node.role.progress[other.id].match_index
             case "held" | "in_flight":
@@ -133,6 +135,8 @@ def check_obstacle(world, wait):
                 assert other.node.writes or other.disk
             case "silence":
                 assert not between
+                if wait.kind == "apply" and other.node.role.kind == LEADER and node.id in other.node.role.progress:
+                    assert node.log.last_index >= other.node.role.progress[node.id].match_index
     if wait.obstacle == "unreachable" and wait.kind not in ("read_index", "apply") and not world.settings.variant:
         assert not has_majorities(node, {*node.configuration.electors} - {*wait.others})
 

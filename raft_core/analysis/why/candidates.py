@@ -12,11 +12,12 @@ from raft_core.analysis.why.entries import trace_lack
 from raft_core.analysis.why.faults import (
     describe_missing_majority,
     find_missing_majority,
+    find_missing_reply,
     find_obstacles,
     find_unanswered,
 )
 from raft_core.analysis.why.history import History
-from raft_core.analysis.why.model import WhyAnswer
+from raft_core.analysis.why.model import CausalMoment, WhyAnswer
 from raft_core.analysis.why.moments import moment_at
 from raft_core.analysis.why.texts import Answers, Moments, Questions, join_sentences
 from raft_core.analysis.why.votes import explain_candidacy, explain_refusal, explain_vote
@@ -48,9 +49,12 @@ def find_candidacy(history: History, node: Node) -> int:
 
 
 def explain_failure(
-    history: History, node: Node, role: Candidate | PreCandidate
+    history: History, node: Node, role: Candidate | PreCandidate, *, is_over: bool = False
 ) -> tuple[ElectionFailure, WhyAnswer | None]:
-    """Return why a server that asks for votes or pre-votes has not won, and the answer if the run shows the causes."""
+    """Return why a server that asks for votes or pre-votes has not won, and the answer if the run shows the causes.
+
+    If the election `is_over` for the reader, the answer doesn't describe the voters in the present tense.
+    """
     world, armed = history.world(history.position), node.timer_armed_at_position
     found = ((voter, _find_refusal(history, voter, node.id, armed)) for voter in sorted(role.refusals))
     refusals = {voter: refusal for voter, refusal in found if refusal}
@@ -65,9 +69,32 @@ def explain_failure(
             return failure, answer
         sentences.insert(0, answer.says)
         moments = [*answer.moments, *(moments if failure.kind == "no_majority" else ())]
-    elif failure.kind == "split_vote":
-        sentences.insert(0, Answers.split(rivals=server_names(failure.servers), term=node.current_term))
+    else:
+        if failure.kind == "split_vote":
+            sentences.insert(0, Answers.split(rivals=server_names(failure.servers), term=node.current_term))
+        if silent := _find_silent_voters(history, node, role):
+            stopped = [] if is_over else [voter for voter in silent if not world.server(voter).runs]
+            sentences.append(Answers.no_reply(server=node.name, voters=server_names(list(silent))))
+            sentences += [describe_missing_majority(history, voter, history.position) for voter in stopped]
+            moments += [moment for faults in silent.values() for moment in faults]
     return failure, WhyAnswer(Questions.not_won(node.name), join_sentences(sentences), moments)
+
+
+def _find_silent_voters(
+    history: History, node: Node, role: Candidate | PreCandidate
+) -> dict[ServerId, list[CausalMoment]]:
+    """Return the voters that faults keep from replying, with the faults, if their votes would decide the election."""
+    world = history.world(history.position)
+    willing = {*counted_voters(world, node)} - {*role.refusals}
+    if not count(world, node, willing).is_reached:
+        return {}
+    silent = {
+        one.id: faults
+        for one in world.members()
+        if one.id in willing - {node.id, *role.votes}
+        and (faults := find_missing_reply(history, node.id, one, node.timer_armed_at_position))
+    }
+    return {} if count(world, node, willing - {*silent}).is_reached else silent
 
 
 def _describe_refusals(refusals: Mapping[ServerId, WhyAnswer]) -> Iterator[Phrase]:

@@ -67,7 +67,7 @@ def _trace_defeat(
     node = history.node(server, last)
     failure, then = None, None
     if isinstance(node.role, Candidate):
-        failure, then = explain_failure(history.until(last), node, node.role)
+        failure, then = explain_failure(history.until(last), node, node.role, is_over=True)
     if failure is None or then is None:
         return Answers.unknown(), [evidence_ends(history, last, server)]
     moments = [moment for moment in then.moments if moment.says.key != Moments.still_asks.key]

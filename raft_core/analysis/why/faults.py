@@ -186,6 +186,17 @@ def find_unanswered(
     return list(dict.fromkeys(moment for moments in faults.values() for moment in moments))
 
 
+def find_missing_reply(history: History, server: ServerId, other: Server, first: int) -> list[CausalMoment]:
+    """Return the faults that keep a server from getting a reply to what it sent at a position."""
+    last = history.position
+    return (
+        find_separation(history, server, other, last)
+        or _find_losses(history, server, other.id, first, last)
+        or _find_losses(history, other.id, server, first, last)
+        or find_delays(history, other.id, server, last, by_timers=False)
+    )
+
+
 def explain_loss(history: History, event: MessageDropped, position: int) -> list[CausalMoment]:
     """Return the action or setting because of which a message was lost."""
     source, target = event.message.source, event.message.target

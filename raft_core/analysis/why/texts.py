@@ -98,6 +98,7 @@ class Answers(Texts):
     )
     not_asked = Text("{candidate}'s request didn't reach {server} during that election.")
     was_refused = Text("{voter} refused: {reason}")
+    no_reply = Text("{server} got no reply from {voters}.")
     voted_for_other = Text("{voters} refused, having already voted for {candidate} in term {term}.")
     cannot_win = Text(
         "{server} can't win term {term}. It stays a candidate until its timer expires or it hears of a leader or a "

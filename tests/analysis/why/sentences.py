@@ -127,6 +127,10 @@ def check_election(said):
             wins = (each for _, each in list_events(said.session, said.session.main))
             won = [(each.server, each.term) for each in wins if isinstance(each, happened.BecameLeader)]
             assert said.world.settings.variant or (server.id, values["term"]) not in won
+        case "no_reply":
+            roles = (world.server(server.id).node.role for world in (said.before, said.world))
+            silent = {each.id for each in servers_in(said.world, values["voters"])}
+            assert any(not silent & {*role.votes, *role.refusals} for role in roles if hasattr(role, "refusals"))
         case "own_vote":
             assert said.find(happened.ElectionStarted, server=server.id, term=values["term"])
         case "newer_term":

@@ -10,7 +10,7 @@ from raft_core.analysis.why.model import Subject
 from raft_core.event import ClientInvoked, ElectionStarted, EntriesTruncated
 from raft_core.script import parse_directive
 from tests.analysis.why.random_runs import list_answers, play
-from tests.analysis.why.sentences import list_sentences
+from tests.analysis.why.sentences import check_sentence, list_sentences
 from tests.analysis.why.stories import lines_of, list_actions
 
 CASES = Path(__file__).parents[2] / "cases" / "why"
@@ -120,7 +120,7 @@ def test_an_answer_names_the_actions_that_caused_it(script, question, server, ac
         ("crash S2; remove S3; run 50ms", 1, 0, "change_unfinished", "no_majority", "crash S2"),
         ("crash S2; remove S3; run 50ms", 1, 0, "no_change", "change_pending", "crash S2"),
         ("crash S2; reconfigure S1 S2; run 50ms", 1, 0, "change_unfinished", "no_joint_majority", "crash S2"),
-        ("crash S1; timeout S2; timeout S3; run 50ms", 2, 0, "not_won", "split", "timeout S3"),
+        ("crash S1; timeout S2; timeout S3; run 50ms", 2, 0, "not_won", "split", "crash S1; timeout S3"),
         ("isolate S1", 1, 0, "leads_alone", "keeps_leading", "isolate S1"),
         ("remove S1; run 1s", 1, 0, "no_member", "removed_aware", "remove S1"),
         ("add S4; run 100ms", 1, 0, "quorum", "majority_of", "add S4"),
@@ -348,3 +348,30 @@ def test_a_read_at_a_wiped_follower_is_not_promised_a_heartbeat():
     answer = find_answer(ask_why(session, session.main, subject), "waiting")
     assert [each.key for each in list_sentences(answer.says)] == ["waits.apply", "waits.not_resent"]
     assert list_actions(answer) == ["crash S2; wipe S2"]
+
+
+@pytest.mark.parametrize(
+    ("fault", "then", "keys"),
+    [
+        ("crash S3", "run 1ms", ["no_reply", "is_down"]),
+        ("pause S3", "run 1ms", ["no_reply", "is_paused"]),
+        ("crash S3", "restart S3", ["no_reply"]),
+        ("cut S1-S3", "run 1ms", ["no_reply"]),
+        ("cut S3>S1", "heal", ["no_reply"]),
+        ("link S1-S3 latency=3s", "run 1ms", ["no_reply"]),
+    ],
+)
+def test_a_refused_candidate_is_also_told_which_voter_is_missing(fault, then, keys):
+    start = "cluster S1 S2 S3 election_timeout=1s..2s; server S1 term=2 log=1; server S2 term=2 log=1,2"
+    session = play(f"{start}; {fault}; timeout S1; run 500ms; {then}")
+    subject = Subject(session.main.last_position, 1)
+    answer = find_answer(ask_why(session, session.main, subject), "not_won")
+    assert [each.key.removeprefix("answers.") for each in list_sentences(answer.says)] == ["was_refused", *keys]
+    assert list_actions(answer) == [fault]
+    check_sentence(session, subject, answer)
+
+
+def test_a_missing_voter_is_not_blamed_if_the_refusals_decide():
+    logs = "; ".join(f"server S{number} term=2 log=1,2" for number in (2, 3, 4))
+    session = play(f"cluster S1 S2 S3 S4 S5 timers=manual; server S1 term=2; {logs}; crash S5; timeout S1; run 1s")
+    assert "crash S5" not in list_actions(ask(session, session.main.last_position, 1))

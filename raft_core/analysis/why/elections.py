@@ -4,7 +4,7 @@ from dataclasses import replace
 from typing import Final
 
 from raft_core.analysis.facts.action_sentences import name_variants
-from raft_core.analysis.facts.durations import format_time
+from raft_core.analysis.facts.durations import election_timeout_of, format_time
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.why.faults import (
     find_heal,
@@ -16,7 +16,7 @@ from raft_core.analysis.why.faults import (
 from raft_core.analysis.why.history import History, LeaderPeriod, is_leader
 from raft_core.analysis.why.model import CausalMoment
 from raft_core.analysis.why.moments import action_at, evidence_ends, moment_at, victory_of
-from raft_core.analysis.why.texts import Answers, Moments
+from raft_core.analysis.why.texts import Answers, Moments, join_sentences
 from raft_core.descriptions.table import tell
 from raft_core.descriptions.texts import Events
 from raft_core.event import ElectionStarted, PreVoteStarted, SteppedDown
@@ -24,7 +24,7 @@ from raft_core.ids import NOBODY, ServerId, server_name, server_names
 from raft_core.messages import PreVoteReply, TimeoutNow
 from raft_core.phrase import Phrase
 from raft_core.protocol.reasons import Because
-from raft_core.sim.intervention import SetSetting, TransferLeadership
+from raft_core.sim.intervention import ChangeClock, SetSetting, TransferLeadership
 from raft_core.sim.step import BY_TIMER
 from raft_core.sim.world import World
 
@@ -131,7 +131,8 @@ def _trace_timeout(
     if newest is None:
         drawn = _trace_duration(history, server, armed)
         failures = _trace_failures(history, server, 0, armed, position)
-        return Answers.no_leader_yet(node.name), failures if len(failures) > 1 else [drawn, *failures]
+        moments = failures if len(failures) > 1 else [drawn, *failures]
+        return _with_clocks(history, server, position, Answers.no_leader_yet(node.name), moments)
     is_new = newest.elected > armed and (newest.ended is None or newest.ended > position)
     if is_new and not find_obstacles(history, newest.leader, server, newest.elected, position - 1):
         says = Answers.heartbeat_on_its_way(leader=server_name(newest.leader), server=node.name)
@@ -150,9 +151,49 @@ def _trace_timeout(
         and newest.ended < position
         and not is_leader(history.world(position - 1), newest.leader)
     ):
-        return Answers.leader_gone(leader=server_name(newest.leader), server=node.name), moments
+        says = Answers.leader_gone(leader=server_name(newest.leader), server=node.name)
+        return _with_clocks(history, server, position, says, moments)
     waited = format_time(history.world(position).time_us - node.timer_armed_at_us)
     return Answers.leader_unheard(leader=server_name(newest.leader), server=node.name, time=waited), moments
+
+
+def _with_clocks(
+    history: History, server: ServerId, position: int, says: Phrase, moments: list[CausalMoment]
+) -> tuple[Phrase, list[CausalMoment]]:
+    """Add the clocks that made a server the first to time out at a position, if they did."""
+    world = history.world(position)
+    if not (slower := _list_slower_clocks(world, server)):
+        return says, moments
+    changed = [each for each in (server, *slower) if world.server(each).clock_percent != 100]
+    clocks = [_find_clock(history, each, position) for each in changed]
+    faster = Answers.faster_clock(server=server_name(server), servers=server_names(slower))
+    return join_sentences([says, faster]), [*clocks, *moments]
+
+
+def _list_slower_clocks(world: World, server: ServerId) -> list[ServerId]:
+    """Return the voters whose clocks are so much slower than a server's that it is likely to time out before them."""
+    own = world.server(server)
+    rivals = [
+        one for one in world.members() if one.runs and one.id != server and one.node.configuration.is_voter(one.id)
+    ]
+    longest_us = election_timeout_of(world, own)[1]
+    slower = [
+        one.id
+        for one in rivals
+        if one.clock_percent < own.clock_percent and longest_us <= sum(election_timeout_of(world, one)) // 2
+    ]
+    # One slow clock doesn't decide among the servers with normal ones.
+    return slower if own.clock_percent > 100 or len(slower) == len(rivals) else []
+
+
+def _find_clock(history: History, server: ServerId, position: int) -> CausalMoment:
+    """Return the action that gave a server's clock the rate that it has at a position."""
+    percent = history.world(position).server(server).clock_percent
+
+    def has_rate(world: World) -> bool:
+        return (found := world.servers[server]) is not None and found.clock_percent == percent
+
+    return action_at(history, history.find_action((ChangeClock,), has_rate, position), server)
 
 
 def _trace_duration(history: History, server: ServerId, armed: int) -> CausalMoment:

@@ -79,6 +79,7 @@ class Answers(Texts):
     timer_by_hand = Text("{server} was forced to time out.")
     handed_over = Text("{leader} asked it to take over.")
     no_leader_yet = Text("No leader had been elected when {server}'s timer expired.")
+    faster_clock = Text("The clock ran faster on {server} than on {servers}, so {server}'s timer expired sooner.")
     leader_gone = Text("{leader} was no longer the leader, so no heartbeat restarted {server}'s timer.")
     led_itself = Text("{server} was no longer the leader and didn't hear from another leader before its timer expired.")
     leader_unheard = Text("No heartbeat from {leader} restarted {server}'s timer, which expired after {time}.")

@@ -131,6 +131,8 @@ def check_election(said):
             roles = (world.server(server.id).node.role for world in (said.before, said.world))
             silent = {each.id for each in servers_in(said.world, values["voters"])}
             assert any(not silent & {*role.votes, *role.refusals} for role in roles if hasattr(role, "refusals"))
+        case "faster_clock":
+            assert all(each.clock_percent < server.clock_percent for each in servers_in(said.world, values["servers"]))
         case "own_vote":
             assert said.find(happened.ElectionStarted, server=server.id, term=values["term"])
         case "newer_term":

@@ -375,3 +375,28 @@ def test_a_missing_voter_is_not_blamed_if_the_refusals_decide():
     logs = "; ".join(f"server S{number} term=2 log=1,2" for number in (2, 3, 4))
     session = play(f"cluster S1 S2 S3 S4 S5 timers=manual; server S1 term=2; {logs}; crash S5; timeout S1; run 1s")
     assert "crash S5" not in list_actions(ask(session, session.main.last_position, 1))
+
+
+@pytest.mark.parametrize(
+    ("start", "clocks"),
+    [
+        ("cluster S1 S2 S3 election_timeout=200ms", ["clock S2 rate=2"]),
+        ("cluster S1 S2 S3", ["clock S2 rate=3"]),
+        ("cluster S1 S2 S3", ["clock S1 rate=0.25", "clock S3 rate=0.25"]),
+        (f"{LED}; crash S1", ["clock S2 rate=3"]),
+    ],
+)
+def test_the_clocks_are_named_that_made_a_server_time_out_first(start, clocks):
+    session = play(f"{start}; {'; '.join(clocks)}; run until leader = S2")
+    subject = Subject(last_position_of(session, ElectionStarted))
+    stands = ask_why(session, session.main, subject)[0]
+    assert list_sentences(stands.says)[-1].key == "answers.faster_clock"
+    check_sentence(session, subject, stands)
+    for answer in (stands, ask(session, session.main.last_position, 2)):
+        assert [each for each in list_actions(answer) if each.startswith("clock")] == clocks
+
+
+@pytest.mark.parametrize("clock", ["clock S2 rate=1.01", "clock S2 rate=0.25"])
+def test_a_clock_is_not_blamed_if_chance_decides(clock):
+    session = play(f"cluster S1 S2 S3; {clock}; run until leader != none")
+    assert not list_actions(ask(session, last_position_of(session, ElectionStarted)))

@@ -4,11 +4,11 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from raft_core.analysis.facts.action_sentences import Links
-from raft_core.analysis.facts.durations import format_time, timing_of
+from raft_core.analysis.facts.durations import format_time, fsync_us, latency_us, timing_of
 from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.facts.reach import count, reach_of, reaches_quorum
 from raft_core.analysis.why.counts import describe_share
-from raft_core.analysis.why.history import History, Kinds
+from raft_core.analysis.why.history import Condition, History, Kinds
 from raft_core.analysis.why.model import CausalMoment
 from raft_core.analysis.why.moments import action_at, evidence_ends, moment_at
 from raft_core.analysis.why.texts import Answers, Moments
@@ -249,6 +249,18 @@ def _list_mishaps(
         for event in step.events:
             if isinstance(event, kinds) and (event.message.source, event.message.target) == (source, target):
                 yield step.position, event
+
+
+def find_slowdowns(history: History, server: ServerId, other: ServerId) -> list[CausalMoment]:
+    """Return the actions that have made the link to another server, or its disk, slower than it was set up."""
+    usual, position = history.world(0).settings, history.position
+    conditions: tuple[Condition, ...] = (
+        lambda world: latency_us(world, server, other) > usual.latency[1],
+        lambda world: latency_us(world, other, server) > usual.latency[1],
+        lambda world: (found := world.servers[other]) is not None and fsync_us(world, found) > usual.fsync[1],
+    )
+    starts = {history.find_action(TIMINGS, each, position) for each in conditions if each(history.world(position))}
+    return [action_at(history, at) for at in sorted(starts)]
 
 
 def find_delays(

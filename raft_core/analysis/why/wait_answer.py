@@ -1,7 +1,7 @@
 """The sentence and the causes of what a request waits for."""
 
 from raft_core.analysis.facts.durations import format_time
-from raft_core.analysis.facts.reach import counted_voters, has_connected_majority, most_up_to_date
+from raft_core.analysis.facts.reach import count, counted_voters, has_connected_majority, most_up_to_date
 from raft_core.analysis.why.counts import describe_share
 from raft_core.analysis.why.elections import find_transfer, trace_end, trace_variant, trace_victory
 from raft_core.analysis.why.faults import (
@@ -10,6 +10,7 @@ from raft_core.analysis.why.faults import (
     find_obstacles,
     find_separation,
     find_setting,
+    find_slowdowns,
     find_stop,
     find_stopped_disk,
     find_unanswered,
@@ -127,6 +128,8 @@ def trace_wait(history: History, operation: Operation, wait: Wait) -> list[Causa
         case "commit":
             return trace_variant(history, position)
     moments = _trace_obstacle(history, wait, asked)
+    if not moments and wait.obstacle in ("in_flight", "disk"):
+        moments = _trace_slowdowns(history, wait)
     if wait.kind == "own_entry" and (period := history.period_of(history.node(server, position).current_term)):
         then = history.until(period.elected)
         if not then.world(period.elected).settings.noop:
@@ -156,6 +159,22 @@ def _trace_obstacle(history: History, wait: Wait, asked: int) -> list[CausalMome
         for link in ((server, leader), (leader, server))
         for moment in find_obstacles(history, *link, asked, position, by_timers=False)
     ]
+
+
+def _trace_slowdowns(history: History, wait: Wait) -> list[CausalMoment]:
+    """Return the slow links and disks that a server can't do without, and the faults that leave it no faster quorum."""
+    if wait.kind in ("read_index", "apply"):
+        return [moment for other in wait.others for moment in find_slowdowns(history, wait.server, other)]
+    world = history.world(history.position)
+    node = world.server(wait.server).node
+    voters = counted_voters(world, node)
+    missing = [one for one in world.members() if one.id in voters and one.id not in wait.counted]
+    absent = {one.id: find_separation(history, node.id, one, history.position) for one in missing}
+    slow = {one.id: find_slowdowns(history, node.id, one.id) for one in missing if not absent[one.id]}
+    prompt = [voter for voter in voters if not (absent.get(voter) or slow.get(voter))]
+    if not any(slow.values()) or count(world, node, prompt).is_reached:
+        return []
+    return list(dict.fromkeys(moment for moments in (*absent.values(), *slow.values()) for moment in moments))
 
 
 def trace_leadership(history: History, operation: Operation) -> list[CausalMoment]:

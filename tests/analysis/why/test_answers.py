@@ -400,3 +400,24 @@ def test_the_clocks_are_named_that_made_a_server_time_out_first(start, clocks):
 def test_a_clock_is_not_blamed_if_chance_decides(clock):
     session = play(f"cluster S1 S2 S3; {clock}; run until leader != none")
     assert not list_actions(ask(session, last_position_of(session, ElectionStarted)))
+
+
+@pytest.mark.parametrize(
+    ("faults", "request_", "blamed"),
+    [
+        ("crash S3; link S1-S2 latency=2s", "put x 1", True),
+        ("cut S1-S3; link S2>S1 latency=2s", "get x read=index", True),
+        ("crash S3; disk S2 fsync=1s", "put x 1", True),
+        ("link S1-S2 latency=2s; link S1-S3 latency=1s", "put x 1", True),
+        ("set latency=1s", "put x 1", True),
+        ("link S1-S2 latency=2s", "get x read=index to=S2", True),
+        ("link S1-S2 latency=2s", "put x 1", False),
+        ("crash S3", "put x 1", False),
+    ],
+)
+def test_a_slow_link_or_disk_is_named_if_a_request_depends_on_it(faults, request_, blamed):
+    start = "cluster S1 S2 S3 seed=3 election_timeout=5s..6s; timeout S1; run 100ms"
+    session = play(f"{start}; {faults}; client c1 {request_}; run {300 if blamed else 1}ms")
+    subject = Subject(last_position_of(session, ClientInvoked), now=session.main.last_position)
+    answer = find_answer(ask_why(session, session.main, subject), "waiting")
+    assert "; ".join(list_actions(answer)) == (faults if blamed else f"client c1 {request_}")

@@ -71,7 +71,8 @@ def explain_failure(
         moments = [*answer.moments, *(moments if failure.kind == "no_majority" else ())]
     else:
         if failure.kind == "split_vote":
-            sentences.insert(0, Answers.split(rivals=server_names(failure.servers), term=node.current_term))
+            text = Answers.split_by_two if len(failure.servers) == 2 else Answers.split
+            sentences.insert(0, text(rivals=server_names(failure.servers), term=node.current_term))
         if silent := _find_silent_voters(history, node, role):
             stopped = [] if is_over else [voter for voter in silent if not world.server(voter).runs]
             sentences.append(Answers.no_reply(server=node.name, voters=server_names(list(silent))))

@@ -78,7 +78,8 @@ def _trace_defeat(
     if failure.kind == "log_too_old":
         return Answers.log_was_too_old(node.name), moments
     if failure.kind == "split_vote":
-        return Answers.votes_were_split(rivals=server_names(failure.servers), term=node.current_term), moments
+        text = Answers.votes_were_split_by_two if len(failure.servers) == 2 else Answers.votes_were_split
+        return text(rivals=server_names(failure.servers), term=node.current_term), moments
     if failure.kind == "leader_heard":
         return Answers.sticks(), moments
     if failure.kind == "refused":

@@ -110,11 +110,13 @@ class Answers(Texts):
         "newer term."
     )
     split = Text("{rivals} are all candidates in term {term}, and each server has only one vote.")
+    split_by_two = Text("{rivals} are both candidates in term {term}, and each server has only one vote.")
     own_vote = Text("{server} was also a candidate in term {term} and had voted for itself.")
     votes_missing = Text("So far, {server} has votes from {share}.")
     too_few_votes_in_time = Text("{server} got votes from only {share} in time.")
     rival_won = Text("{leader} won that term with votes from {servers}, and each server has only one vote.")
     votes_were_split = Text("{rivals} were all candidates in term {term}, and each server has only one vote.")
+    votes_were_split_by_two = Text("{rivals} were both candidates in term {term}, and each server has only one vote.")
     log_was_too_old = Text("Too many voters had a more up-to-date log than {server} and had to refuse it.")
     timer_runs = Text("A follower starts an election only on a timeout. {server}'s timer runs until {time}.")
     still_hears = Text("Heartbeats from {leader} still restart {server}'s timer, with or without a majority.")

@@ -133,6 +133,9 @@ def check_election(said):
             assert any(not silent & {*role.votes, *role.refusals} for role in roles if hasattr(role, "refusals"))
         case "faster_clock":
             assert all(each.clock_percent < server.clock_percent for each in servers_in(said.world, values["servers"]))
+        case "split" | "split_by_two" | "votes_were_split" | "votes_were_split_by_two":
+            rivals = servers_in(said.world, values["rivals"])
+            assert (len(rivals) == 2) == ("both" in said.says) != ("all" in said.says)
         case "own_vote":
             assert said.find(happened.ElectionStarted, server=server.id, term=values["term"])
         case "newer_term":

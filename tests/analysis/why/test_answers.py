@@ -120,7 +120,7 @@ def test_an_answer_names_the_actions_that_caused_it(script, question, server, ac
         ("crash S2; remove S3; run 50ms", 1, 0, "change_unfinished", "no_majority", "crash S2"),
         ("crash S2; remove S3; run 50ms", 1, 0, "no_change", "change_pending", "crash S2"),
         ("crash S2; reconfigure S1 S2; run 50ms", 1, 0, "change_unfinished", "no_joint_majority", "crash S2"),
-        ("crash S1; timeout S2; timeout S3; run 50ms", 2, 0, "not_won", "split", "crash S1; timeout S3"),
+        ("crash S1; timeout S2; timeout S3; run 50ms", 2, 0, "not_won", "split_by_two", "crash S1; timeout S3"),
         ("isolate S1", 1, 0, "leads_alone", "keeps_leading", "isolate S1"),
         ("remove S1; run 1s", 1, 0, "no_member", "removed_aware", "remove S1"),
         ("add S4; run 100ms", 1, 0, "quorum", "majority_of", "add S4"),
@@ -308,7 +308,7 @@ def test_a_count_of_votes_is_explained_with_every_refusal(transcript):
     last = session.main.last_position
     answer = ask_why(session, session.main, Subject(last, 1, now=last))[0]
     keys = [each.key.removeprefix("answers.") for each in list_sentences(answer.says)]
-    assert keys == ["split", "was_refused", "voted_for_other", "cannot_win_by_hand"]
+    assert keys == ["split_by_two", "was_refused", "voted_for_other", "cannot_win_by_hand"]
     transcript.add(answer.question, answer.says)
 
 
@@ -421,3 +421,12 @@ def test_a_slow_link_or_disk_is_named_if_a_request_depends_on_it(faults, request
     subject = Subject(last_position_of(session, ClientInvoked), now=session.main.last_position)
     answer = find_answer(ask_why(session, session.main, subject), "waiting")
     assert "; ".join(list_actions(answer)) == (faults if blamed else f"client c1 {request_}")
+
+
+@pytest.mark.parametrize(("third", "word"), [("crash S3", "both"), ("timeout S3", "all")])
+def test_two_rivals_are_both_candidates_and_three_are_all(third, word):
+    script = f"cluster S1 S2 S3 timers=manual; {third}; timeout S1; timeout S2; run 1s"
+    for more, question, verb in (("", "not_won", "are"), ("; timeout S1", "defeated", "were")):
+        session = play(script + more)
+        answers = ask_why(session, session.main, Subject(session.main.last_position, 1))
+        assert f"{verb} {word} candidates" in find_answer(answers, question).says

@@ -86,7 +86,7 @@ def test_a_restart_that_keeps_everything_is_normal(tmp_path, capsys):
     [
         (start(8, name="1"), start(3, name="1")),
         (start(8, name="1"), start(8, index=20, commit=20, name="1")),
-        (vote(B, "1"), [*start(8, name="1"), *vote(C, "1")]),
+        (vote(B, "1"), [*start(8, name="1"), *vote(B, "1")]),
     ],
     ids=["term", "entries", "vote"],
 )

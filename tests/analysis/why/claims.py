@@ -172,6 +172,7 @@ def check_server(claim):
         case "events.clock_changed":
             assert server.clock_percent == claim.values["percent"] != claim.earlier(server).clock_percent
         case "interventions.own_timeout":
+            assert claim.step.cause.intervention.server == server.id
             assert all(told_duration(each) in claim.values["time"] for each in server.election_timeout)
         case "moments.still_waits":
             assert claim.world.clients[claim.values["client"]].pending

@@ -37,9 +37,10 @@ BUDGET_S: Final = 0.1
 
 @dataclass(slots=True, frozen=True)
 class OpenSweep:
-    """A sweep with the subjects to choose from, and the work that fills it."""
+    """A sweep with the sentence of its action, the subjects to choose from, and the work that fills it."""
 
     sweep: Sweep
+    says: Phrase
     subjects: list[SweepSubject]
     filling: Analysis[None]
 
@@ -56,7 +57,7 @@ async def timing_frame(room: Room, branch: Branch, frame: SweepAction, words: Wo
         is_complete=opened.filling.work.is_complete,
         directive=action.script,
         kind=action.kind,
-        says=t(describe_action(room.session.timeline, branch, action)),
+        says=t(opened.says),
         time_us=sweep.gesture[0].time_us,
         subject=sweep.subject.position,
         subjects=[TimingSubject(position=each.position, name=words(each.name)) for each in opened.subjects],
@@ -103,9 +104,10 @@ async def _open(room: Room, branch: Branch, frame: SweepAction | PreviewMove | M
 def _prepare(room: Room, run: Run, gesture: list[Recorded], subject: int | None) -> Work[OpenSweep]:
     subjects = yield from list_subjects(run, gesture[-1].position)
     sweep = Sweep(run, gesture, choose_subject(run, subjects, subject))
-    filling = sweep.fill()
+    says, filling = describe_action(run.session.timeline, run.branch, RunAction(gesture)), sweep.fill()
+    yield
     yield from sweep.rows[0].fill_first(filling)
-    return OpenSweep(sweep, subjects, room.answers.create(filling))
+    return OpenSweep(sweep, says, subjects, room.answers.create(filling))
 
 
 async def play_moved_run(room: Room, branch: Branch, frame: PreviewMove | MoveAction) -> tuple[Sweep, MovedRun]:

@@ -25,9 +25,8 @@ if TYPE_CHECKING:
 PACKAGE: Final = "raft_core"
 LEFT_OUT: Final = (
     "__init__.py",
-    "causes/",
+    "analysis/",
     "check/texts.py",
-    "diagnosis/",
     "event/__init__.py",
     "explore/client_harm.py",
     "explore/small_world.py",
@@ -47,9 +46,7 @@ LEFT_OUT: Final = (
     "sim/blocking.py",
     "sim/intervention/texts.py",
     "descriptions/",
-    "status/",
     "text.py",
-    "timing/",
     "trace/read.py",
     "trace/texts.py",
     "units.py",

@@ -140,7 +140,7 @@ def _explain_retries(history: History, operation: Operation, last: int) -> WhyAn
             break
         began, asked = pending.attempt_at_position, pending.server
         # Unless a timer has ended the last attempt, it is the one that was answered.
-        if ended < last or find_event(history.step(last), ClientRetried):
+        if ended < last or find_event(history.step(last), ClientRetried) is not None:
             waited_us[asked] += history.world(ended).time_us - history.world(began).time_us
             if asked not in causes:
                 before = history.until(ended - 1)

@@ -103,9 +103,9 @@ const HARMLESS = ["request", "delivery", "heartbeat", "setting", "rule"];
  * @param {ViewModel} vm
  * @param {Step[]} actions the branch's steps that belong to an action
  */
-function findUndoable({ lesson, actedAt, began = [], challenge, setUpEnd = 0, verbs }, actions) {
+function findUndoable({ lesson, actedAt, began = [], challenge, setUpEnd = 0 }, actions) {
   const last = actions.at(-1);
-  if (last?.cause.who !== "learner" || last.position <= setUpEnd || verbs || isSettingUp(challenge, last)) {
+  if (last?.cause.who !== "learner" || last.position <= setUpEnd || isSettingUp(challenge, last)) {
     return undefined;
   }
   const fault = lesson && actions.findLast(({ action }) => !HARMLESS.includes(action?.kind ?? ""));

@@ -86,8 +86,8 @@ class DeltaWriter:
     def _servers(self, before: World, after: World) -> Document:
         changes: Document = {}
         same_rules = before.rules is after.rules
-        for new in after.servers:
-            if new is None or (same_rules and new is before.servers[new.id]):
+        for new in filter(None, after.servers):
+            if same_rules and new is before.servers[new.id]:
                 continue
             old, known = before.servers[new.id], self._fields.get(new.id)
             if old is None or known is None:

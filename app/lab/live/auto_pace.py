@@ -26,7 +26,7 @@ from raft_core.node import Node
 from raft_core.role import Leader
 from raft_core.sim.server import Flight
 from raft_core.sim.step import Step
-from raft_core.sim.world import World
+from raft_core.sim.world import MESSAGE, World
 
 FLIGHT_S: Final = 1.05
 """The minimum time on screen, in seconds, for a message that can change something, unlike a routine heartbeat."""
@@ -39,6 +39,8 @@ BURST_US: Final = 2_000_000
 """More than `BURST_REQUESTS` requests within `BURST_US` are a burst, whose entries are routine."""
 SHOWN_ELECTIONS: Final = 2
 """The number of elections that are shown slowly for a candidate that cannot win."""
+DECISIVE: Final = frozenset({BecameLeader, CommitAdvanced, EntriesTruncated, RoleChanged})
+"""The events after which playback may rest."""
 
 
 class StepPace(NamedTuple):
@@ -78,8 +80,8 @@ def max_speed(world: World) -> float | None:
     if world.settings.network == "manual":
         return None
     shortest_us = inf
-    for _, _, _, flight in world.queue:
-        if isinstance(flight, Flight):
+    for _, kind, _, flight in world.queue:
+        if kind == MESSAGE and isinstance(flight, Flight):
             flight_us = flight.deliver_at_us - flight.sent_at_us
             if flight_us < shortest_us and _has_news(flight.message, world):
                 shortest_us = flight_us
@@ -93,10 +95,8 @@ def max_speed(world: World) -> float | None:
 
 
 def _has_news_waiting(world: World) -> bool:
-    for server in world.servers:
-        if server is None or not server.node.waiting:
-            continue
-        if server.runs and not server.disk and _has_news(server.node.waiting[0][1], world):
+    for server in filter(None, world.servers):
+        if (waiting := server.node.waiting) and server.runs and not server.disk and _has_news(waiting[0][1], world):
             return True
     return False
 
@@ -110,7 +110,7 @@ def _has_news(message: Message, world: World) -> bool:
     if isinstance(message, AppendEntries):
         return _brings_entries(message, target.node, world) or _awaits_round(message, message.source, world)
     if isinstance(message, AppendEntriesReply):
-        return _informs_leader(message, target.node, world) or _awaits_round(message, message.target, world)
+        return _informs_leader(message, target.node, world)
     if isinstance(message, (RequestVote, PreVote)):
         return not _is_futile(message.source, world)
     if isinstance(message, (RequestVoteReply, PreVoteReply)):
@@ -127,10 +127,13 @@ def _brings_entries(request: AppendEntries, follower: Node, world: World) -> boo
 
 
 def _informs_leader(reply: AppendEntriesReply, leader: Node, world: World) -> bool:
-    """Return whether a reply is a refusal, or acknowledges entries that the leader has not counted."""
-    if not isinstance(leader.role, Leader) or (progress := leader.role.progress.get(reply.source)) is None:
+    """Return whether a reply is a refusal, acknowledges new entries, or confirms a read."""
+    if not isinstance(role := leader.role, Leader):
         return False
-    return (not reply.success or reply.match_index > progress.match_index) and not _is_burst(world)
+    progress = role.progress.get(reply.source)
+    if progress is not None and (not reply.success or reply.match_index > progress.match_index):
+        return not _is_burst(world)
+    return bool(role.reads) and _awaits_round(reply, reply.target, world)
 
 
 def _awaits_round(message: AppendEntries | AppendEntriesReply, leader: ServerId, world: World) -> bool:
@@ -167,6 +170,8 @@ def _is_burst(world: World) -> bool:
 
 def _is_decisive(step: Step, world: World) -> bool:
     """Return whether a leader is elected or steps down in a step, or an entry is committed or overwritten."""
+    if DECISIVE.isdisjoint(map(type, step.events)):
+        return False
     for event in step.events:
         if type(event) in (BecameLeader, EntriesTruncated) or (type(event) is RoleChanged and event.old == "leader"):
             return True

@@ -65,8 +65,10 @@ class Commits:
 
     def change(self, position: int, checks: Checks) -> Document | None:
         """Serialize what the step at a position committed, or return None if it committed nothing."""
+        if position > self.indices[-1][0]:
+            return None
         place = bisect_left(self.indices, (position, 0))
-        if not 0 < place < len(self.indices) or self.indices[place][0] != position:
+        if place == 0 or self.indices[place][0] != position:
             return None
         before, index = self.indices[place - 1][1], self.indices[place][1]
         entries = _entries(checks, before, index)

@@ -27,9 +27,9 @@ def with_disk_changes(delta: Document, before: World, after: World) -> Document:
     """Add the changes of the disks' contents to a delta, and return it."""
     has_variant = before.settings.variant or after.settings.variant
     has_same_rules = before.rules is after.rules
-    for old, server in zip(before.servers, after.servers, strict=True):
+    for server in filter(None, after.servers):
         # Worlds share the servers that a step does not change.
-        if server is None or (old is server and has_same_rules):
+        if (old := before.servers[server.id]) is server and has_same_rules:
             continue
         if old is not None and old.node.snapshot is server.node.snapshot and not has_variant:
             continue

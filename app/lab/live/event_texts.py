@@ -38,7 +38,7 @@ def described_step(step: Step, world: World, wrong_answers: Sequence[WrongAnswer
         if kind is LinkCut or kind is LinkHealed:
             if not has_links:
                 described["sentence"], has_links = describe_links([step]).document(), True
-        elif isinstance(event, SettingChanged):
+        elif type(event) is SettingChanged:
             described["sentence"] = describe_setting(event).document()
         elif text := event_text(step, event):
             described["sentence"] = _sentence(text, event)

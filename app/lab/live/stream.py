@@ -331,7 +331,8 @@ class Stream:
             document["delta"] = with_disk_changes(delta, worlds[number - 1], world)
             if committed := self.commits.change(position, checks):
                 document["committed"] = committed
-            document |= lamps_field(world, checks)
+            if lamps := lamps_field(world, checks):
+                document |= lamps
             speed, rests = pace_after(step, world, is_violation=position in found)
             if speed is not None:
                 document["max_speed"] = speed

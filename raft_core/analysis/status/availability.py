@@ -98,7 +98,9 @@ class AvailabilityJudge:
         informed, others = [node], [self._nodes[server] for server in self._links.component(leader.id)]
         for source in informed:
             informed.extend([one for one in others if one not in informed and self._tells_term(source, one, leader)])
-        return leader in informed
+            if leader in informed:
+                return True
+        return False
 
     def _tells_term(self, source: Node, target: Node, leader: Node) -> bool:
         """Return whether a server can send another a request, or a reply to one of its requests."""

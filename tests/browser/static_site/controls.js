@@ -18,6 +18,7 @@
     const frame = message?.type === "send" ? JSON.parse(message.text) : {};
     // The reply to a seek is a keyframe, which has no number.
     if (frame.request && frame.type !== "seek") pending.add(`${message.id} ${frame.request}`);
+    if (frame.type === "cancel_request") pending.delete(`${message.id} ${frame.number}`);
     postMessage.call(this, message, ...others);
     // A pause that follows at once stops the room at the same event on every machine.
     if (frame.type === "play" || frame.type === "act") postMessage.call(this, { ...message, text: '{"type":"pause"}' });

@@ -7,7 +7,8 @@
 
 import { setAttribute, svg } from "../../page/elements.js";
 import { groupsOf } from "../../raft/links.js";
-import { MANUAL_FAILOVER } from "../../raft/members.js";
+import { MANUAL_FAILOVER, rivalConfigurations } from "../../raft/members.js";
+import { quorumsOfSide } from "../../raft/partitions.js";
 import { isWorking, statusOf } from "../../raft/status.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { hidesCounts } from "../../state/view_model.js";
@@ -42,14 +43,32 @@ function describeVerdict({ verdict, informed: id }) {
 }
 
 /**
- * Return a side's caption. One that a gesture only previews has no verdict yet.
+ * Count a side that a gesture only previews, and that the room hasn't judged yet. A changed rule and rival
+ * configurations need its verdict.
+ * @param {string[]} ids
+ * @param {State} state
+ * @returns {Side|null}
+ */
+function previewSide(ids, state) {
+  if (!state.status || state.settings.variant.length > 0 || rivalConfigurations(state).length > 0) return null;
+  const counts = quorumsOfSide(state, ids).map(({ voters, needed }) => {
+    const present = voters.filter((id) => ids.includes(id) && isWorking(state, id)).length;
+    return { present, voters: voters.length, isEnough: present >= needed };
+  });
+  const verdict = counts.every(({ isEnough }) => isEnough) ? "majority" : "minority";
+  return { servers: ids, verdict, counts, informed: "" };
+}
+
+/**
+ * Return a side's caption.
  * @param {string[]} ids
  * @param {boolean} isMain
  * @param {ViewModel} vm
  * @param {State} state
  */
 export function describeSide(ids, isMain, vm, state) {
-  const side = statusOf(state).sides.find(({ servers }) => `${servers}` === `${ids.toSorted()}`);
+  const side = statusOf(state).sides.find(({ servers }) => `${servers}` === `${ids.toSorted()}`) ??
+    previewSide(ids, state);
   if (!side?.verdict || hidesCounts(vm) || ids.some((id) => isUnknown(state.servers[id], "quorum"))) {
     return { look: "minority", lines: isMain ? [] : [[tc("region", "Cut off")]] };
   }

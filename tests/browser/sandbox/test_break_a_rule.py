@@ -82,7 +82,9 @@ def test_a_rule_can_be_changed_and_restored(lab: Lab, rules: Locator) -> None:
     change = way(rules, "Votes without comparing logs", "without comparing")
     change.get_by_role("button", name="Change it").click()
     expect(lab.stage.get_by_role("button", name="Votes without comparing logs")).to_be_visible()
-    expect(lab.page.get_by_text("Votes without comparing logs").filter(visible=True)).to_have_count(1)
+    # Only the stage and the action's line name the rule.
+    expect(lab.page.get_by_role("list", name="What happened")).to_contain_text("Votes without comparing logs")
+    expect(lab.page.get_by_text("Votes without comparing logs").filter(visible=True)).to_have_count(2)
     changed = rules.locator(".sheet-line[data-state=changed]")
     expect(changed).to_contain_text("Changed: Vote only for a candidate")
     rules.get_by_role("button", name="Put back").click()

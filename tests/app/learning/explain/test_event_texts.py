@@ -11,8 +11,9 @@ from app.common.languages import ENGLISH
 from app.lab.offline.imported_log import recording_of_log
 from app.learning.explain.client_words import ClientWords
 from app.learning.explain.deciding import reason_for
-from app.learning.explain.sentences import about, event_sentence
+from app.learning.explain.sentences import about, event_sentence, headline
 from raft_core import event as happened
+from raft_core.analysis.facts.action_sentences import describe_action_at
 from raft_core.rules import RAFT
 from raft_core.rules.objections import ShortObjections
 from raft_core.variant import VARIANTS
@@ -140,18 +141,18 @@ def test_a_keyframe_has_the_reasons_of_the_replies_in_flight():
 @pytest.mark.slow
 def test_the_browser_words_each_event_as_why_does():
     sessions, broadcasts = zip(*(broadcast_of(path.read_text()) for path in SCENARIOS.glob("*.raft")), strict=True)
-    # The browser has the names of the settings, describes links by the sides, and omits minor events beside others.
-    own = (happened.SettingChanged, happened.LinkCut, happened.LinkHealed, happened.LinkChanged)
+    # The browser omits minor events beside others.
     minor = (happened.EntriesAppended, happened.MatchAdvanced, happened.TermChanged, happened.EntriesApplied)
     kinds, everything = set(), []
     for session, texts in zip(sessions, told(broadcasts), strict=True):
         for step, said in zip(session.timeline.steps(session.main), texts, strict=True):
             event, narration = about(step), " ".join(said["narration"])
             everything += [narration, said["first"]]
-            if event is None or isinstance(event, own):
+            if event is None:
                 continue
             world = session.timeline.world(session.main, step.position)
-            if ClientWords(ENGLISH, world)(event_sentence(step, event)) in narration:
+            action = describe_action_at(session.timeline, session.main, step.position)
+            if ClientWords(ENGLISH, world)(headline(step, None, action)) in narration:
                 kinds.add(type(event))
             else:
                 assert isinstance(event, minor), narration

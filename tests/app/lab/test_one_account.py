@@ -168,9 +168,10 @@ def check_strip(run, seen):
             return
 
 
-@pytest.mark.parametrize("seeds", [range(18), pytest.param(range(18, 120), marks=pytest.mark.exhaustive)])
-def test_all_views_agree_at_random_moments(seeds):
-    seen = Counter()
+@pytest.mark.ci_sample("18")
+@pytest.mark.parametrize("size", [18, 120])
+def test_all_views_agree_at_random_moments(size):
+    seeds, seen = range(size), Counter()
     for seed, account in zip(seeds, draw_accounts(seeds), strict=True):
         run, position = account.run, None
         try:

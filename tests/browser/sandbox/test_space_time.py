@@ -238,7 +238,7 @@ def test_two_branches_are_compared_side_by_side(page: Page, server: Server) -> N
     expect(view.marks(".forkmark text")).to_have_text(re.compile(r"^Fork at \d+\.\d s$"))
     compare = view.lab.inspector.get_by_role("tabpanel", name="Compare")
     expect(compare.get_by_role("heading", name="3 actions since")).to_be_visible()
-    expect(compare.get_by_role("listitem").filter(has_text="crash S1")).to_be_visible()
+    expect(compare.get_by_role("listitem").filter(has_text="S1 crashed")).to_be_visible()
     expect(compare.get_by_role("row", name=re.compile("^Elections started"))).to_be_visible()
     expect(view.lab.inspector.get_by_role("tab", name="State")).to_be_hidden()
     compare.get_by_role("button", name="Switch to main").click()

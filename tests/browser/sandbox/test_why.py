@@ -31,7 +31,9 @@ def test_each_moment_of_an_answer_is_a_figure_and_the_learner_can_go_back(page, 
     expect(why.get_by_role("heading", level=2)).to_have_text("Why did S4 delete x = 2?")
     expect(moments).to_have_count(4)
     end = lab.event()
-    for moment, note in zip(moments.all(), ("A partition", "Only S4 and S5", "was elected", "healed"), strict=True):
+    for moment, note in zip(
+        moments.all(), ("are cut off", "Only S4 and S5", "was elected", "works again"), strict=True
+    ):
         moment.focus()
         page.keyboard.press("Enter")
         expect(moment).to_have_attribute("aria-pressed", "true")

@@ -167,6 +167,19 @@ def test_the_projector_and_the_class_follow_the_presenters_question_and_moment(n
             expect(page.locator("[data-other-run]")).to_have_count(0)
 
 
+def test_the_state_tab_describes_the_run_with_rafts_rule(page, server):
+    lab, why, _ = ask_why(page, server, "rule.raft")
+    s3_leads = lab.stage.get_by_role("button", name=re.compile("^S3, leader, term 2"))
+    expect(s3_leads).to_be_visible()
+    why.get_by_role("button", name="Try it with Raft's rule").press("Enter")
+    why.get_by_role("button", name="Play again").wait_for()
+    state = lab.inspect("State")
+    state.get_by_role("button", name="S3", exact=True).click()
+    expect(state.get_by_role("button", name="S3", exact=True)).to_have_attribute("aria-pressed", "true")
+    expect(state).not_to_contain_text("leader since")
+    expect(s3_leads).to_have_count(0)
+
+
 def test_a_violation_is_tried_with_rafts_rule_in_place_and_then_compared(page, server, tmp_path):
     lab, why, _ = ask_why(page, server, "rule.raft")
     expect(why.locator(".why-answer")).to_contain_text("S2, S4 and S5 voted for S3, under the changed rule")
@@ -188,12 +201,6 @@ def test_a_violation_is_tried_with_rafts_rule_in_place_and_then_compared(page, s
     expect(why.get_by_role("status")).to_contain_text("S3 doesn't win term 2")
     expect(s3_leads).to_have_count(0)
     assert violations(page) == []
-    state = lab.inspect("State")
-    state.get_by_role("button", name="S3", exact=True).click()
-    expect(state.get_by_role("button", name="S3", exact=True)).to_have_attribute("aria-pressed", "true")
-    expect(state).not_to_contain_text("leader since")
-    expect(s3_leads).to_have_count(0)
-    lab.inspect("Why")
     page.keyboard.press("Escape")
     expect(s3_leads).to_be_visible()
     lab.expect_event(end)

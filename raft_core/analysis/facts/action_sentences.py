@@ -3,6 +3,7 @@
 An action that has an event of its own, such as a crash, gets that event's sentence from `raft_core.descriptions`.
 """
 
+from collections import Counter
 from collections.abc import Iterable
 from functools import reduce
 from typing import Final
@@ -263,9 +264,11 @@ def _describe_link_action(steps: list[Step], after: World) -> Phrase:
 def describe_links(steps: list[Step]) -> Phrase:
     """Name the links that were cut or healed, or count them if they don't belong to one server."""
     events = [each for step in steps for each in step.events if isinstance(each, (LinkCut, LinkHealed))]
-    sentences = []
+    # A direction that one line cuts and another heals is unchanged.
+    sentences, changes = [], Counter((each.source, each.target) for each in events)
+    last = {(each.source, each.target): each for each in events}
     for kind, (one_way, both_ways, of_server, many) in LINK_TEXTS.items():
-        ends = [(each.source, each.target) for each in events if isinstance(each, kind)]
+        ends = [end for end, event in last.items() if isinstance(event, kind) and changes[end] % 2]
         pairs, servers = set(map(frozenset, ends)), sorted({server for end in ends for server in end})
         hub = next((server for server in servers if all(server in pair for pair in pairs)), None)
         if len(ends) == 1:

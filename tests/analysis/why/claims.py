@@ -210,7 +210,10 @@ def check_network(claim):
         case "links.rejoined":
             assert is_linked(claim.world, claim.named["servers"])
         case "links.many_healed":
-            assert len(claim.before.network.changed) - len(network.changed) >= claim.values["number"]
+            # The same action may cut other links.
+            before = claim.before.network
+            healed = [e for e in before.changed if e not in network.changed or before.is_cut(*e) > network.is_cut(*e)]
+            assert len(set(map(frozenset, healed))) == claim.values["number"]
         case "links.isolated" | "links.alone":
             others = [each.id for each in claim.world.members() if each is not claim.server]
             assert all(network.is_cut(claim.server.id, one) and network.is_cut(one, claim.server.id) for one in others)

@@ -142,8 +142,13 @@ def check_obstacle(world, wait):
 
 
 def check_run(seed):
-    session, seen = play(write_script(seed)), Counter()
-    run, random = Run.judge(session, session.main), Random(seed)  # noqa: S311
+    session = play(write_script(seed))
+    return check_waits(Run.judge(session, session.main), seed)
+
+
+def check_waits(run, seed):
+    """Check each waiting request at each position of a run, and count the kinds of wait."""
+    session, seen, random = run.session, Counter(), Random(seed)  # noqa: S311
     for position in range(1, session.main.last_position + 1):
         world = run.world(position)
         for operation in filter(None, (client.pending for client in world.clients.values())):

@@ -20,6 +20,7 @@ from raft_core.analysis.why.moments import action_at
 from raft_core.analysis.work import finish
 from raft_core.ids import server_number
 from tests.analysis.status.random_runs import OPTIONS, SERVERS, random_fault, random_request
+from tests.analysis.why.test_waits import check_waits
 from tests.app.telling import PROGRAM, broadcast_of, told_of_frames
 
 pytestmark = pytest.mark.slow
@@ -178,10 +179,11 @@ def test_all_views_agree_at_random_moments(size):
             assert account.page == account.lab
             check_actions(account, seen)
             check_strip(run, seen)
+            seen["a waiting request"] += check_waits(run, seed).total()
             for position, moment in zip(account.positions, account.lab["moments"], strict=True):
                 check_sides(run.world(position), moment, run.status.at(position), seen)
                 check_losses(run, position, moment, seen)
         except AssertionError as error:
             error.add_note(f"seed {seed}, position {position}")
             raise
-    assert len(+seen) == 6, seen
+    assert len(+seen) == 7, seen

@@ -1,4 +1,4 @@
-"""What a run means, beyond its events.
+"""Verdicts and explanations that are computed from a run.
 
 Read `facts` first: it has the actions, majorities and durations that everything else must agree on. `stalls` says why a
 cluster makes no progress, and `status` judges each position of a run. `reruns` repeats a run with one change, `why`

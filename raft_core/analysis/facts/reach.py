@@ -1,4 +1,4 @@
-"""Who can form a majority: the servers that work and exchange messages, counted by the rules of the run.
+"""Functions that find which servers can reach each other, and whether they form a quorum under the run's rules.
 
 The headline, the stage, the logs and the explanations all count with these functions.
 """

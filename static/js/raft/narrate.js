@@ -75,7 +75,7 @@ const FAULTS = new Set([
 ]);
 
 /**
- * Return whether an event is told by the sentence of its step's action.
+ * Return whether to describe an event with its action's sentence instead of its own.
  * @param {Event} event
  * @param {Step} step
  */

@@ -52,7 +52,7 @@ export function chooseWhyLink(vm, state, news, hasRoom) {
 }
 
 /**
- * Open the Why tab for a count as it stands at a position, and not for the step that last changed it.
+ * Open the Why tab to explain the current count, instead of the step that last changed it.
  * @param {{server: string, index?: number}} counter
  * @param {number} position
  * @param {Send} send

@@ -1,8 +1,8 @@
 """Rules that use the same clauses to decide and to explain.
 
 A clause has a condition, a question, a citation, and a sentence template for each outcome. `holds` evaluates the
-conditions. `explain` evaluates the same conditions and records the compared values, so an explanation always matches
-the decision.
+conditions. `explain` evaluates the same conditions and records the compared values, in words and as marks for the
+picture, so an explanation always matches the decision.
 """
 
 from collections.abc import Callable, Mapping
@@ -10,6 +10,7 @@ from operator import attrgetter
 from string import Formatter
 from typing import Generic, TypeAlias, TypeVar
 
+from raft_core.marks import Marking
 from raft_core.phrase import Phrase, Value
 
 A = TypeVar("A")
@@ -60,10 +61,23 @@ class Clause(Generic[A, B]):
     """One condition of a judgement, with its citation, its question, and a sentence for each outcome.
 
     `instead` has sentences for special cases. If `asked` is given and returns false, the clause holds and is omitted
-    from the explanation. `objection` returns the reason that the lab shows when the clause refuses a request.
+    from the explanation. `objection` returns the reason that the lab shows when the clause refuses a request. `marks`
+    returns the values that the condition reads, for a decision that the lab draws.
     """
 
-    __slots__ = ("asked", "citation", "condition", "instead", "left_out", "name", "no", "objection", "question", "yes")
+    __slots__ = (
+        "asked",
+        "citation",
+        "condition",
+        "instead",
+        "left_out",
+        "marks",
+        "name",
+        "no",
+        "objection",
+        "question",
+        "yes",
+    )
 
     def __init__(
         self,
@@ -77,6 +91,7 @@ class Clause(Generic[A, B]):
         instead: Instead[A, B, bool] = (),
         asked: Callable[[A, B], bool] | None = None,
         objection: Callable[[A, B], Phrase] | None = None,
+        marks: Callable[[A, B], Marking] | None = None,
     ) -> None:
         self.name = name
         self.citation = citation
@@ -88,6 +103,7 @@ class Clause(Generic[A, B]):
         self.instead = tuple([(when, Sentence(text)) for when, text in instead])
         self.asked = asked
         self.objection = objection
+        self.marks = marks
 
     @property
     def sentences(self) -> "tuple[Sentence, ...]":
@@ -115,9 +131,9 @@ class Clause(Generic[A, B]):
 
 
 class ClauseVerdict:
-    """The outcome of a clause, with a sentence that shows the compared values."""
+    """The outcome of a clause, with a sentence that shows the compared values, and their marks if it has any."""
 
-    __slots__ = ("citation", "holds", "left_out", "name", "question", "says")
+    __slots__ = ("citation", "holds", "left_out", "marking", "name", "question", "says")
 
     def __init__(
         self,
@@ -127,6 +143,7 @@ class ClauseVerdict:
         holds: bool,
         says: Phrase,
         left_out: bool,
+        marking: Marking | None,
     ) -> None:
         self.name = name
         self.citation = citation
@@ -134,6 +151,7 @@ class ClauseVerdict:
         self.holds = holds
         self.says = says
         self.left_out = left_out
+        self.marking = marking
 
     @property
     def operands(self) -> Mapping[str, Value]:
@@ -145,9 +163,11 @@ class Verdict:
     """A rule's decision, with the clauses that were evaluated to reach it.
 
     `events_before` is the number of events in the step when the rule decided. It links an event to its decision.
+    `chosen` is the value of a choice, and `value` its words.
     """
 
     __slots__ = (
+        "chosen",
         "clauses",
         "events_before",
         "holds",
@@ -176,6 +196,7 @@ class Verdict:
         self.clauses = clauses
         self.server = server
         self.events_before = 0
+        self.chosen: object = None
 
     @property
     def operands(self) -> Mapping[str, Value]:
@@ -225,7 +246,10 @@ class Judgement(Generic[A, B]):
                 continue
             outcome = clause.condition(a, b)
             says = clause.sentence(a, b, outcome).fill(names)
-            seen.append(ClauseVerdict(clause.name, clause.citation, clause.question, outcome, says, clause.left_out))
+            marking = clause.marks(a, b) if clause.marks is not None else None
+            seen.append(
+                ClauseVerdict(clause.name, clause.citation, clause.question, outcome, says, clause.left_out, marking)
+            )
             if not outcome and not clause.left_out:
                 decision = False
                 break
@@ -248,10 +272,23 @@ class Judgement(Generic[A, B]):
 class Choice(Generic[A, B, V]):
     """A rule that returns a value. The template `says` can use {value} and both subjects.
 
-    `words` formats a value that has no `words` attribute. `instead` has sentences for special cases.
+    `words` formats a value that has no `words` attribute. `instead` has sentences for special cases. `marks` returns
+    the values that `pick` has read.
     """
 
-    __slots__ = ("citation", "heading", "instead", "name", "pick", "says", "source", "subjects", "title", "words")
+    __slots__ = (
+        "citation",
+        "heading",
+        "instead",
+        "marks",
+        "name",
+        "pick",
+        "says",
+        "source",
+        "subjects",
+        "title",
+        "words",
+    )
 
     def __init__(
         self,
@@ -264,6 +301,7 @@ class Choice(Generic[A, B, V]):
         says: str,
         words: Callable[[V], str] | None = None,
         instead: Instead[A, B, V] = (),
+        marks: Callable[[A, B, V], Marking] | None = None,
     ) -> None:
         self.name = name
         self.title = title
@@ -274,6 +312,7 @@ class Choice(Generic[A, B, V]):
         self.heading = Sentence(title)
         self.says = Sentence(says)
         self.words = words
+        self.marks = marks
         self.instead = tuple([(when, Sentence(text)) for when, text in instead])
 
     @property
@@ -288,8 +327,11 @@ class Choice(Generic[A, B, V]):
         names: dict[str, object] = {self.subjects[0]: a, self.subjects[1]: b, "value": told}
         sentence = next((sentence for when, sentence in self.instead if when(a, b, value)), self.says)
         title = self.heading.fill(names)
-        clause = ClauseVerdict(self.name, self.citation, title, True, sentence.fill(names), False)
-        return value, Verdict(self.name, title, self.source, True, str(in_words(told)), [clause], _server_of(a))
+        marking = self.marks(a, b, value) if self.marks is not None else None
+        clause = ClauseVerdict(self.name, self.citation, title, True, sentence.fill(names), False, marking)
+        verdict = Verdict(self.name, title, self.source, True, str(in_words(told)), [clause], _server_of(a))
+        verdict.chosen = value
+        return value, verdict
 
     def telling(self, tell: Callable[[Verdict], None]) -> "Choice[A, B, V]":
         """Return a copy of the rule that passes each verdict to `tell`."""
@@ -302,7 +344,7 @@ class Choice(Generic[A, B, V]):
         twin: Choice[A, B, V] = Choice.__new__(Choice)
         twin.name, twin.title, twin.heading, twin.source = self.name, self.title, self.heading, self.source
         twin.subjects, twin.citation, twin.pick = self.subjects, self.citation, pick
-        twin.says, twin.words, twin.instead = self.says, self.words, self.instead
+        twin.says, twin.words, twin.instead, twin.marks = self.says, self.words, self.instead, self.marks
         return twin
 
 
@@ -320,9 +362,21 @@ def with_clause(rule: Judgement[A, B], clause: Clause[A, B]) -> Judgement[A, B]:
     return Judgement(rule.name, rule.title, rule.source, rule.subjects, clauses)
 
 
-def choosing(choice: Choice[A, B, V], pick: Callable[[A, B], V], says: str) -> Choice[A, B, V]:
-    """Return the choice with a different function and sentence."""
-    return Choice(choice.name, choice.title, choice.source, choice.subjects, choice.citation, pick, says, choice.words)
+def choosing(
+    choice: Choice[A, B, V], pick: Callable[[A, B], V], says: str, marks: Callable[[A, B, V], Marking] | None = None
+) -> Choice[A, B, V]:
+    """Return the choice with a different function, sentence and marks."""
+    return Choice(
+        choice.name,
+        choice.title,
+        choice.source,
+        choice.subjects,
+        choice.citation,
+        pick,
+        says,
+        choice.words,
+        marks=marks,
+    )
 
 
 def _clause(rule: Judgement[A, B], name: str) -> Clause[A, B]:

@@ -42,20 +42,20 @@ class Tally:
     `subject` is the index to commit or the term to win.
     """
 
-    __slots__ = ("_groups", "counts", "in_favour", "needed", "subject")
+    __slots__ = ("counts", "groups", "in_favour", "needed", "subject")
 
     def __init__(self, subject: int, in_favour: list[ServerId]) -> None:
         self.subject = subject
         self.in_favour = in_favour
         self.counts: list[int] = []
         self.needed: list[int] = []
-        self._groups: list[tuple[ServerId, ...]] = []
+        self.groups: list[tuple[ServerId, ...]] = []
 
     def add_group(self, voters: tuple[ServerId, ...], needed: int) -> None:
         """Count the supporters within a group of voters. A server listed twice counts twice."""
         self.counts.append(len([server for server in self.in_favour if server in voters]))
         self.needed.append(needed)
-        self._groups.append(voters)
+        self.groups.append(voters)
 
     @property
     def is_reached(self) -> bool:
@@ -71,6 +71,11 @@ class Tally:
         return listed([_held_against(*group) for group in zip(self.counts, self.needed, strict=True)])
 
     @property
+    def supporters(self) -> list[ServerId]:
+        """The supporters that are voters."""
+        return [server for server in self.in_favour if any(server in group for group in self.groups)]
+
+    @property
     def who(self) -> str:
         """The names of the supporters that are voters."""
-        return server_names([server for server in self.in_favour if any(server in group for group in self._groups)])
+        return server_names(self.supporters)

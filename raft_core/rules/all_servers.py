@@ -7,6 +7,7 @@ from raft_core.ids import NOBODY, server_name
 from raft_core.machine import Command
 from raft_core.messages import AppendEntriesReply, Message
 from raft_core.node import Durable, Node
+from raft_core.rules import markings
 
 
 class ApplyProgress:
@@ -90,6 +91,7 @@ STEPS_DOWN: Final = Judgement[Node, Message](
             lambda node, message: message.term > node.current_term,
             "{message.term} > {node.current_term}",
             "{message.term} ≤ {node.current_term}",
+            marks=markings.terms,
         ),
     ),
 )

@@ -7,6 +7,7 @@ from raft_core.ids import NOBODY, ServerId, server_name
 from raft_core.log import ABSENT
 from raft_core.messages import AppendEntries
 from raft_core.node import Node
+from raft_core.rules import markings
 from raft_core.rules.objections import Objections, because
 from raft_core.rules.request_vote import old_term
 
@@ -73,6 +74,7 @@ ACCEPTS_ENTRIES: Final = Judgement[Node, AppendEntries](
             "{request.term} ≥ {node.current_term}",
             "{request.term} < {node.current_term}: a leader from an older term is no longer the leader",
             objection=old_term,
+            marks=markings.terms,
         ),
         Clause(
             "prev_log_index",
@@ -84,6 +86,7 @@ ACCEPTS_ENTRIES: Final = Judgement[Node, AppendEntries](
             objection=lambda node, request: because(
                 Objections.missing_entry, server=node.name, index=request.prev_log_index
             ),
+            marks=markings.log_length,
         ),
         Clause(
             "prev_log_term",
@@ -106,6 +109,7 @@ ACCEPTS_ENTRIES: Final = Judgement[Node, AppendEntries](
                     "its log ends at {node.log.last_index}, so there is nothing to compare",
                 ),
             ),
+            marks=markings.previous_entries,
         ),
     ),
 )
@@ -157,6 +161,7 @@ MERGED_LOG: Final = Choice[Node, AppendEntries, Merge](
             "it's unchanged: it already has the new entries",
         ),
     ),
+    marks=lambda node, request, merged: markings.new_entries(node, request, merged.skip + 1),
 )
 
 ACKNOWLEDGED_INDEX: Final = Choice[Node, AppendEntries, int](
@@ -186,4 +191,5 @@ FOLLOWER_COMMIT_INDEX: Final = Choice[Node, AppendEntries, int](
             "up to {value}, as before: leaderCommit is {request.leader_commit}",
         ),
     ),
+    marks=markings.commit_limits,
 )

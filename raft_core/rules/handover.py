@@ -8,6 +8,7 @@ from raft_core.messages import TimeoutNow
 from raft_core.node import Node
 from raft_core.quorum import Tally
 from raft_core.role import Leader
+from raft_core.rules import markings
 from raft_core.units import told_duration
 
 
@@ -53,6 +54,7 @@ STAYS_IN_OFFICE: Final = Judgement[Node, Tally](
             "{tally.words} answered in that time: {tally.who}",
             "{tally.words} answered in that time: {tally.who}; others may have elected a leader, and clients "
             "shouldn't keep waiting on this server",
+            marks=markings.replies,
         ),
     ),
 )

@@ -5,11 +5,13 @@ from typing import Final, NamedTuple
 from raft_core.explain import Choice, Clause, Judgement
 from raft_core.ids import NOBODY, SERVER_NAMES, ServerId
 from raft_core.machine import Command
+from raft_core.marks import Marking
 from raft_core.messages import AppendEntries, AppendEntriesReply
 from raft_core.node import Node
 from raft_core.phrase import Phrases
 from raft_core.quorum import Tally
 from raft_core.role import REPLICATE, SNAPSHOT, Leader, PeerProgress
+from raft_core.rules import markings
 
 
 class FollowerRefusal(NamedTuple):
@@ -80,13 +82,32 @@ def after_conflict(node: Node, reply: AppendEntriesReply) -> int:
     If the leader has entries of that term, it continues after its last one. Otherwise it continues at the follower's
     first entry of that term, or at the end of the follower's log.
     """
-    index = min(reply.prev_log_index, node.log.last_index)
     if reply.conflict_term:
-        while index > reply.conflict_index and node.log.term_at(index) > reply.conflict_term:
-            index -= 1
+        index = _skip_newer_terms(node, reply)
         if node.log.term_at(index) == reply.conflict_term:
             return index + 1
     return max(1, min(reply.conflict_index, reply.prev_log_index))
+
+
+def _skip_newer_terms(node: Node, reply: AppendEntriesReply) -> int:
+    """Search back from the refused index for an entry that is no newer than the follower's conflicting ones."""
+    index = min(reply.prev_log_index, node.log.last_index)
+    while index > reply.conflict_index and node.log.term_at(index) > reply.conflict_term:
+        index -= 1
+    return index
+
+
+def _mark_conflict(node: Node, reply: AppendEntriesReply, _: int) -> Marking:
+    """Mark what a refusal says about the follower's log, and the leader's entries that were compared with it."""
+    follower, index, term, first = reply.source_name, reply.prev_log_index, reply.conflict_term, reply.conflict_index
+    refused = markings.own("index", node, index)
+    if not term:
+        label = markings.Compares.log_ends(follower=follower, last=first - 1)
+        return Marking(label, (refused, markings.sent("index", reply, first - 1)))
+    label = markings.Compares.conflict_starts(follower=follower, term=term, first=first)
+    theirs = markings.sent("term_at", reply, index, term), markings.sent("index", reply, first)
+    searched = range(_skip_newer_terms(node, reply), min(index, node.log.last_index) + 1)
+    return Marking(label, (refused, *theirs, *[markings.own_entry(node, each) for each in searched]))
 
 
 def _is_from_stranger(node: Node, reply: AppendEntriesReply) -> bool:
@@ -304,6 +325,7 @@ NEXT_INDEX_AFTER_CONFLICT: Final = Choice[Node, AppendEntriesReply, int](
             "from {value}: the follower's log ends before index {reply.prev_log_index}",
         ),
     ),
+    marks=_mark_conflict,
 )
 
 MAY_COMMIT: Final = Judgement[Node, Tally](
@@ -319,6 +341,7 @@ MAY_COMMIT: Final = Judgement[Node, Tally](
             lambda node, tally: tally.is_reached,
             "index {tally.subject} is on {tally.words}: {tally.who}",
             "index {tally.subject} is on {tally.words}: {tally.who}",
+            marks=markings.copies,
         ),
         Clause(
             "own_term",
@@ -327,6 +350,7 @@ MAY_COMMIT: Final = Judgement[Node, Tally](
             lambda node, tally: node.log.term_at(tally.subject) == node.current_term,
             "it's from term {node.current_term}",
             "it's from before term {node.current_term}, so it commits along with this term's first entry",
+            marks=lambda node, tally: markings.entry_term(node, tally.subject),
         ),
     ),
 )

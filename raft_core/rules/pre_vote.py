@@ -7,6 +7,7 @@ from raft_core.ids import NOBODY
 from raft_core.messages import PreVote, PreVoteReply, RequestVote
 from raft_core.node import Node
 from raft_core.role import NEVER, Leader, PreCandidate
+from raft_core.rules import markings
 from raft_core.rules.objections import Objections, because
 from raft_core.rules.request_vote import is_up_to_date, log_behind, old_term
 from raft_core.units import told_duration
@@ -69,6 +70,7 @@ HEARS_CANDIDATE: Final = Judgement[Node, Approach](
                 (_never_heard, "it hasn't heard from a leader yet"),
                 (_leads, "{node.name} is the leader"),
             ),
+            marks=lambda node, approach: markings.silence(node, approach.silence_us),
         ),
     ),
 )
@@ -104,6 +106,7 @@ MAY_GRANT_PRE_VOTE: Final = Judgement[Node, Approach](
             "{approach.request.term} > {node.current_term}",
             "{approach.request.term} ≤ {node.current_term}",
             objection=old_term,
+            marks=lambda node, approach: markings.terms(node, approach.request),
         ),
         Clause(
             "leader_gone",
@@ -116,6 +119,7 @@ MAY_GRANT_PRE_VOTE: Final = Judgement[Node, Approach](
             objection=lambda node, approach: because(
                 Objections.leads if isinstance(node.role, Leader) else Objections.has_leader, server=node.name
             ),
+            marks=lambda node, approach: markings.silence(node, approach.silence_us),
         ),
         Clause(
             "up_to_date",
@@ -127,6 +131,7 @@ MAY_GRANT_PRE_VOTE: Final = Judgement[Node, Approach](
             "its last entry is (term {approach.request.last_log_term}, index {approach.request.last_log_index}), older "
             "than {node.name}'s (term {node.log.last_term}, index {node.log.last_index})",
             objection=lambda node, approach: log_behind(node, approach.request),
+            marks=lambda node, approach: markings.last_entries(node, approach.request),
         ),
     ),
 )

@@ -5,10 +5,12 @@ from typing import Final, NamedTuple
 from raft_core.explain import Choice, Clause, Judgement
 from raft_core.ids import SERVER_NAMES, ServerId
 from raft_core.machine import Command
+from raft_core.marks import Marking
 from raft_core.node import FollowerRead, Node
 from raft_core.phrase import Phrases
 from raft_core.quorum import Tally
 from raft_core.role import NEVER, Leader, Read
+from raft_core.rules import markings
 from raft_core.units import told_duration
 
 
@@ -63,6 +65,16 @@ def _own_term_committed(node: Node, read: Read) -> bool:
     return node.log.term_at(node.commit_index) == node.current_term
 
 
+def _mark_transfer(node: Node, _: Lease) -> Marking:
+    is_void = isinstance(node.role, Leader) and node.role.leases_void
+    return Marking(markings.Compares.transferred(node.name) if is_void else None, (markings.own("role", node),))
+
+
+def _mark_lease(node: Node, lease: Lease) -> Marking:
+    label = markings.Compares.lease(server=node.name, left=lease.left)
+    return Marking(label, (markings.own("lease", node, value=lease.until_us - lease.now_us),))
+
+
 KNOWS_COMMIT_INDEX: Final = Judgement[Node, Read](
     "knows_commit_index",
     "Does {node.name} know how much of the log is committed?",
@@ -83,6 +95,7 @@ KNOWS_COMMIT_INDEX: Final = Judgement[Node, Read](
                     "it doesn't know of any committed entry",
                 ),
             ),
+            marks=markings.committed_term,
         ),
     ),
 )
@@ -127,6 +140,7 @@ CONFIRMS_READ: Final = Judgement[Node, Tally](
             lambda node, tally: tally.is_reached,
             "{tally.words}: {tally.who}",
             "{tally.words}: {tally.who}",
+            marks=markings.confirmations,
         ),
     ),
 )
@@ -144,6 +158,7 @@ MAY_SERVE_READ: Final = Judgement[Node, FollowerRead](
             lambda node, read: node.last_applied >= read.index,
             "lastApplied {node.last_applied} ≥ read index {read.index}",
             "lastApplied {node.last_applied} < read index {read.index}",
+            marks=markings.applied,
         ),
     ),
 )
@@ -193,6 +208,7 @@ HOLDS_LEASE: Final = Judgement[Node, Lease](
             lambda node, lease: not isinstance(node.role, Leader) or not node.role.leases_void,
             "no transfer was started in term {node.current_term}",
             "a transfer was started in term {node.current_term}: the target may be elected without waiting",
+            marks=_mark_transfer,
         ),
         Clause(
             "unexpired",
@@ -201,6 +217,7 @@ HOLDS_LEASE: Final = Judgement[Node, Lease](
             lambda node, lease: lease.now_us < lease.until_us,
             "{lease.left}",
             "{lease.left}",
+            marks=_mark_lease,
         ),
     ),
 )

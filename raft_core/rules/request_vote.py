@@ -7,6 +7,7 @@ from raft_core.ids import NOBODY, SERVER_NAMES
 from raft_core.messages import PreVote, RequestVote
 from raft_core.node import Node
 from raft_core.phrase import Phrase
+from raft_core.rules import markings
 from raft_core.rules.objections import Objections, because
 
 
@@ -55,6 +56,7 @@ MAY_GRANT_VOTE: Final = Judgement[Node, RequestVote](
             "{request.term} ≥ {node.current_term}",
             "{request.term} < {node.current_term}: the candidate's term is out of date",
             objection=old_term,
+            marks=markings.terms,
         ),
         Clause(
             "one_vote",
@@ -70,6 +72,7 @@ MAY_GRANT_VOTE: Final = Judgement[Node, RequestVote](
                     "it already voted for this candidate in term {node.current_term}",
                 ),
             ),
+            marks=markings.vote,
         ),
         Clause(
             "up_to_date",
@@ -81,6 +84,7 @@ MAY_GRANT_VOTE: Final = Judgement[Node, RequestVote](
             "its last entry is (term {request.last_log_term}, index {request.last_log_index}), older than "
             "{node.name}'s (term {node.log.last_term}, index {node.log.last_index})",
             objection=log_behind,
+            marks=markings.last_entries,
         ),
     ),
 )

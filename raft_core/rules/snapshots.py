@@ -5,6 +5,7 @@ from typing import Final
 from raft_core.explain import Choice, Clause, Judgement
 from raft_core.messages import InstallSnapshot, InstallSnapshotReply
 from raft_core.node import Node
+from raft_core.rules import markings
 from raft_core.snapshot import Snapshot
 
 
@@ -64,6 +65,7 @@ NEEDS_SNAPSHOT: Final = Judgement[Node, int](
             lambda node, prev: prev < node.log.base_index,
             "prevLogIndex would be {prev}, and the log begins after {node.log.base_index}",
             "prevLogIndex {prev} is still known; the log begins after {node.log.base_index}",
+            marks=markings.log_start,
         ),
     ),
 )
@@ -119,6 +121,7 @@ INSTALLS_SNAPSHOT: Final = Judgement[Node, InstallSnapshot](
                     "it ends at {request.last_included_index}, and commitIndex is already there",
                 ),
             ),
+            marks=markings.snapshot_end,
         ),
     ),
 )
@@ -137,6 +140,7 @@ RETAINS_ENTRIES: Final = Judgement[Node, InstallSnapshot](
             "index {request.last_included_index} has term {request.last_included_term} in both, so the rest is kept",
             "it lacks index {request.last_included_index} from term {request.last_included_term}, so the log is "
             "discarded",
+            marks=markings.snapshot_entries,
         ),
     ),
 )

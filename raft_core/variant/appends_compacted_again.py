@@ -6,7 +6,7 @@ from typing import Final
 from raft_core.explain import choosing
 from raft_core.messages import AppendEntries
 from raft_core.node import Node
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.rules.append_entries import Merge
 from raft_core.variant.base import Variant
 
@@ -27,6 +27,7 @@ def _change(rules: Rules) -> Rules:
             rules.merged_log,
             _pick,
             "it's kept up to {value.keep}, and any entries that aren't in the log are appended",
+            marks=lambda node, request, merged: markings.new_entries(node, request, merged.skip + 1),
         ),
     )
 

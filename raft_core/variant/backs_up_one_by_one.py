@@ -4,9 +4,10 @@ from dataclasses import replace
 from typing import Final
 
 from raft_core.explain import choosing
+from raft_core.marks import Marking
 from raft_core.messages import AppendEntriesReply
 from raft_core.node import Node
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.variant.base import Variant
 
 
@@ -14,9 +15,20 @@ def _pick(node: Node, reply: AppendEntriesReply) -> int:
     return max(1, reply.prev_log_index)
 
 
+def _mark(node: Node, reply: AppendEntriesReply, _: int) -> Marking:
+    label = markings.Compares.one_earlier(follower=reply.source_name, index=reply.prev_log_index)
+    return Marking(label, (markings.own("index", node, reply.prev_log_index),))
+
+
 def _change(rules: Rules) -> Rules:
     return replace(
-        rules, next_index_after_conflict=choosing(rules.next_index_after_conflict, _pick, "from {value}, one earlier")
+        rules,
+        next_index_after_conflict=choosing(
+            rules.next_index_after_conflict,
+            _pick,
+            "from {value}, one earlier",
+            marks=_mark,
+        ),
     )
 
 

@@ -4,9 +4,10 @@ from dataclasses import replace
 from typing import Final
 
 from raft_core.explain import choosing
+from raft_core.marks import Marking
 from raft_core.messages import AppendEntries
 from raft_core.node import Node
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.rules.append_entries import Merge
 from raft_core.variant.base import Variant
 
@@ -18,6 +19,10 @@ def _by_the_first(node: Node, request: AppendEntries) -> Merge:
     return Merge(log.last_index, min(len(request.entries), log.last_index - request.prev_log_index))
 
 
+def _mark(node: Node, request: AppendEntries, _: Merge) -> Marking:
+    return Marking(None, markings.new_entries(node, request, 1).marks)
+
+
 def _change(rules: Rules) -> Rules:
     return replace(
         rules,
@@ -25,6 +30,7 @@ def _change(rules: Rules) -> Rules:
             rules.merged_log,
             _by_the_first,
             "it's kept up to {value.keep}; only the first of the new entries was compared",
+            marks=_mark,
         ),
     )
 

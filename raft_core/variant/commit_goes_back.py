@@ -6,7 +6,7 @@ from typing import Final
 from raft_core.explain import choosing
 from raft_core.messages import AppendEntries
 from raft_core.node import Node
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.variant.base import Variant
 
 
@@ -21,6 +21,7 @@ def _change(rules: Rules) -> Rules:
             rules.follower_commit_index,
             _whatever_is_told,
             "{value}: leaderCommit is {request.leader_commit}; previously it was {node.commit_index}",
+            marks=markings.commit_limits,
         ),
     )
 

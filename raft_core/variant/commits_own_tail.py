@@ -4,14 +4,19 @@ from dataclasses import replace
 from typing import Final
 
 from raft_core.explain import choosing
+from raft_core.marks import Marking
 from raft_core.messages import AppendEntries
 from raft_core.node import Node
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.variant.base import Variant
 
 
 def _up_to_own_last_index(node: Node, request: AppendEntries) -> int:
     return max(node.commit_index, min(request.leader_commit, node.log.last_index))
+
+
+def _mark(node: Node, request: AppendEntries, _: int) -> Marking:
+    return Marking(None, (markings.leader_commit(request), markings.own_end(node)))
 
 
 def _change(rules: Rules) -> Rules:
@@ -21,6 +26,7 @@ def _change(rules: Rules) -> Rules:
             rules.follower_commit_index,
             _up_to_own_last_index,
             "up to {value}: leaderCommit is {request.leader_commit}, and its own log ends at {node.log.last_index}",
+            marks=_mark,
         ),
     )
 

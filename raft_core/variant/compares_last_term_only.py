@@ -6,7 +6,7 @@ from typing import Final
 from raft_core.explain import Clause, with_clause
 from raft_core.messages import RequestVote
 from raft_core.node import Node
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.rules.request_vote import log_behind
 from raft_core.variant.base import Variant
 
@@ -28,6 +28,7 @@ def _change(rules: Rules) -> Rules:
                 "its last term is {request.last_log_term}, {node.name}'s is {node.log.last_term}; lengths don't matter",
                 "its last term is {request.last_log_term} < {node.name}'s {node.log.last_term}",
                 objection=log_behind,
+                marks=markings.last_terms,
             ),
         ),
     )

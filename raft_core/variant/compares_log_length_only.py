@@ -6,7 +6,7 @@ from typing import Final
 from raft_core.explain import Clause, with_clause
 from raft_core.messages import RequestVote
 from raft_core.node import Node
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.rules.request_vote import shorter_log
 from raft_core.variant.base import Variant
 
@@ -29,6 +29,7 @@ def _change(rules: Rules) -> Rules:
                 "matter",
                 "its last index is {request.last_log_index} < {node.name}'s {node.log.last_index}; terms don't matter",
                 objection=shorter_log,
+                marks=markings.last_indices,
             ),
         ),
     )

@@ -4,9 +4,10 @@ from dataclasses import replace
 from typing import Final
 
 from raft_core.explain import Clause, with_clause
+from raft_core.marks import Marking
 from raft_core.messages import RequestVote
 from raft_core.node import Node
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.rules.objections import Objections, because
 from raft_core.variant.base import Variant
 
@@ -14,6 +15,12 @@ from raft_core.variant.base import Variant
 def _holds_what_is_known_committed(node: Node, request: RequestVote) -> bool:
     term = node.log.term_at(min(node.commit_index, node.log.last_index))
     return (request.last_log_term, request.last_log_index) >= (term, node.commit_index)
+
+
+def _mark(node: Node, request: RequestVote) -> Marking:
+    theirs = [mark for mark in markings.last_terms_and_indices(node, request).marks if mark.is_sent]
+    entry = markings.own_entry(node, min(node.commit_index, node.log.last_index))
+    return Marking(None, (*theirs, markings.own("commit_index", node, node.commit_index), entry))
 
 
 def _change(rules: Rules) -> Rules:
@@ -30,6 +37,7 @@ def _change(rules: Rules) -> Rules:
                 "its last entry is (term {request.last_log_term}, index {request.last_log_index}), older than "
                 "{node.name}'s commitIndex {node.commit_index}",
                 objection=lambda node, _: because(Objections.behind_commit, server=node.name, index=node.commit_index),
+                marks=_mark,
             ),
         ),
     )

@@ -4,10 +4,11 @@ from dataclasses import replace
 from typing import Final
 
 from raft_core.explain import Clause, with_clause
+from raft_core.marks import Marking
 from raft_core.node import Node
 from raft_core.quorum import Tally
 from raft_core.role import Leader
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.variant.base import Variant
 
 
@@ -16,6 +17,11 @@ def _is_forgotten(node: Node, tally: Tally) -> bool:
     reads = node.role.reads if isinstance(node.role, Leader) else ()
     is_older = any(read.round == tally.subject and read.index < node.configuration_index for read in reads)
     return is_older and tally.in_favour == [node.id]
+
+
+def _mark(node: Node, tally: Tally) -> Marking:
+    marking = markings.confirmations(node, tally)
+    return marking._replace(label=None) if tally.is_reached and _is_forgotten(node, tally) else marking
 
 
 def _change(rules: Rules) -> Rules:
@@ -32,6 +38,7 @@ def _change(rules: Rules) -> Rules:
                 "{node.name} alone is a quorum now, but it counts again only when a reply arrives",
             ),
         ),
+        marks=_mark,
     )
     return replace(rules, confirms_read=with_clause(rules.confirms_read, clause))
 

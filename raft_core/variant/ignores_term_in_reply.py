@@ -7,7 +7,7 @@ from raft_core.explain import Clause, choosing, with_clause
 from raft_core.messages import AppendEntriesReply, InstallSnapshotReply, Message
 from raft_core.node import Node
 from raft_core.role import Leader
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.variant.base import Variant
 
 
@@ -27,6 +27,7 @@ def _change(rules: Rules) -> Rules:
         _reads_term,
         "{message.term} > {node.current_term}",
         "{node.name} is the leader and ignores term {message.term} in a reply",
+        marks=markings.role,
     )
     return replace(
         rules,

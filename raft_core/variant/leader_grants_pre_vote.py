@@ -6,7 +6,7 @@ from typing import Final
 from raft_core.explain import Clause, with_clause
 from raft_core.node import Node
 from raft_core.role import Leader
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.rules.objections import Objections, because
 from raft_core.rules.pre_vote import Approach
 from raft_core.variant.base import Variant
@@ -25,6 +25,7 @@ def _change(rules: Rules) -> Rules:
         "{node.name} is {node.role_words} and has received no heartbeat recently",
         "it heard from its leader {approach.silence} ago, and the minimum election timeout is {approach.timeout}",
         objection=lambda node, approach: because(Objections.has_leader, server=node.name),
+        marks=lambda node, approach: markings.silence(node, approach.silence_us),
     )
     return replace(rules, may_grant_pre_vote=with_clause(rules.may_grant_pre_vote, clause))
 

@@ -5,7 +5,7 @@ from typing import Final
 
 from raft_core.explain import Clause, with_clause
 from raft_core.node import Node
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.variant.base import Variant
 
 
@@ -25,6 +25,7 @@ def _change(rules: Rules) -> Rules:
                 _is_far_behind,
                 "prevLogIndex would be {prev}, and the log begins after {node.log.base_index}",
                 "the leader thinks it has the log up to index {prev}, and the snapshot ends at {node.log.base_index}",
+                marks=markings.log_start,
             ),
         ),
     )

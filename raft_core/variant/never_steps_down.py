@@ -7,7 +7,7 @@ from raft_core.explain import Clause, with_clause
 from raft_core.messages import Message
 from raft_core.node import Node
 from raft_core.role import Follower
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.variant.base import Variant
 
 
@@ -27,6 +27,7 @@ def _change(rules: Rules) -> Rules:
                 _is_follower,
                 "{node.name} is {node.role_words}",
                 "{node.name} is {node.role_words} and keeps that role in term {message.term}",
+                marks=markings.role,
             ),
         ),
     )

@@ -7,14 +7,16 @@ from raft_core.explain import Clause, with_clause
 from raft_core.messages import RequestVote
 from raft_core.node import Node
 from raft_core.phrase import Phrase
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.rules.objections import Objections, because
 from raft_core.rules.request_vote import is_up_to_date, log_behind
 from raft_core.variant.base import Variant
 
 
 def _is_ahead(node: Node, request: RequestVote) -> bool:
-    return (request.last_log_term, request.last_log_index) > (node.log.last_term, node.log.last_index)
+    if request.last_log_term != node.log.last_term:
+        return request.last_log_term > node.log.last_term
+    return request.last_log_index > node.log.last_index
 
 
 def _objection(node: Node, request: RequestVote) -> Phrase:
@@ -38,6 +40,7 @@ def _change(rules: Rules) -> Rules:
                 "its last entry is (term {request.last_log_term}, index {request.last_log_index}), no newer than "
                 "{node.name}'s (term {node.log.last_term}, index {node.log.last_index})",
                 objection=_objection,
+                marks=markings.last_entries,
             ),
         ),
     )

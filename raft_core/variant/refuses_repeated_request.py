@@ -7,7 +7,7 @@ from raft_core.explain import Clause, with_clause
 from raft_core.ids import NOBODY
 from raft_core.messages import RequestVote
 from raft_core.node import Node
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.rules.request_vote import has_voted
 from raft_core.variant.base import Variant
 
@@ -29,6 +29,7 @@ def _change(rules: Rules) -> Rules:
                 "votedFor is empty in term {node.current_term}",
                 "it already voted for {node.voted_for_name} in term {node.current_term}, no matter who asks",
                 objection=has_voted,
+                marks=markings.vote,
             ),
         ),
     )

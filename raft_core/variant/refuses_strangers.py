@@ -5,10 +5,11 @@ from typing import Final
 
 from raft_core.explain import Clause, with_clause
 from raft_core.ids import SERVER_NAMES
+from raft_core.marks import Marking
 from raft_core.messages import RequestVote
 from raft_core.node import Node
 from raft_core.phrase import Phrase
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.rules.objections import Objections, because
 from raft_core.rules.request_vote import old_term
 from raft_core.variant.base import Variant
@@ -22,6 +23,11 @@ def _objection(node: Node, request: RequestVote) -> Phrase:
     if request.term < node.current_term:
         return old_term(node, request)
     return because(Objections.stranger, server=node.name, candidate=SERVER_NAMES[request.source])
+
+
+def _mark(node: Node, request: RequestVote) -> Marking:
+    terms = markings.terms(node, request)
+    return terms if request.term < node.current_term else Marking(None, (*terms.marks, markings.own("members", node)))
 
 
 def _change(rules: Rules) -> Rules:
@@ -47,6 +53,7 @@ def _change(rules: Rules) -> Rules:
                         "it doesn't know who the members are yet",
                     ),
                 ),
+                marks=_mark,
             ),
         ),
     )

@@ -4,14 +4,20 @@ from dataclasses import replace
 from typing import Final
 
 from raft_core.explain import Clause, with_clause
+from raft_core.marks import Marking
 from raft_core.node import Node
 from raft_core.quorum import Tally
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.variant.base import Variant
 
 
 def _next_is_of_own_term(node: Node, tally: Tally) -> bool:
     return node.log.term_at(node.commit_index + 1) == node.current_term
+
+
+def _mark(node: Node, _: Tally) -> Marking:
+    first = markings.entry_term(node, node.commit_index + 1)
+    return Marking(first.label, (*first.marks, markings.own("commit_index", node, node.commit_index)))
 
 
 def _change(rules: Rules) -> Rules:
@@ -26,6 +32,7 @@ def _change(rules: Rules) -> Rules:
                 _next_is_of_own_term,
                 "everything after commitIndex {node.commit_index} is from term {node.current_term}",
                 "the entry after commitIndex {node.commit_index} is from a term before {node.current_term}",
+                marks=_mark,
             ),
         ),
     )

@@ -4,14 +4,19 @@ from dataclasses import replace
 from typing import Final
 
 from raft_core.explain import choosing
+from raft_core.marks import Marking
 from raft_core.messages import AppendEntries
 from raft_core.node import Node
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.variant.base import Variant
 
 
 def _as_told(node: Node, request: AppendEntries) -> int:
     return max(node.commit_index, request.leader_commit)
+
+
+def _mark(node: Node, request: AppendEntries, _: int) -> Marking:
+    return Marking(None, (markings.leader_commit(request),))
 
 
 def _change(rules: Rules) -> Rules:
@@ -21,6 +26,7 @@ def _change(rules: Rules) -> Rules:
             rules.follower_commit_index,
             _as_told,
             "{value}: leaderCommit is {request.leader_commit}, regardless of where the logs diverge",
+            marks=_mark,
         ),
     )
 

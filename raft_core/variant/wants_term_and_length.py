@@ -4,15 +4,21 @@ from dataclasses import replace
 from typing import Final
 
 from raft_core.explain import Clause, with_clause
+from raft_core.marks import Marking
 from raft_core.messages import RequestVote
 from raft_core.node import Node
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.rules.request_vote import log_behind
 from raft_core.variant.base import Variant
 
 
 def _is_as_late_and_as_long(node: Node, request: RequestVote) -> bool:
     return request.last_log_term >= node.log.last_term and request.last_log_index >= node.log.last_index
+
+
+def _mark(node: Node, request: RequestVote) -> Marking:
+    is_older = request.last_log_term < node.log.last_term
+    return markings.last_terms(node, request) if is_older else markings.last_terms_and_indices(node, request)
 
 
 def _change(rules: Rules) -> Rules:
@@ -30,6 +36,7 @@ def _change(rules: Rules) -> Rules:
                 "its last entry is (term {request.last_log_term}, index {request.last_log_index}), and at least one "
                 "number is below {node.name}'s (term {node.log.last_term}, index {node.log.last_index})",
                 objection=log_behind,
+                marks=_mark,
             ),
         ),
     )

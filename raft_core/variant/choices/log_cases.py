@@ -13,7 +13,7 @@ from raft_core.ids import SERVER_NAMES
 from raft_core.messages import RequestVote
 from raft_core.node import Node
 from raft_core.phrase import Phrase
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.rules.objections import Objections, because
 from raft_core.rules.request_vote import is_up_to_date, log_behind
 from raft_core.variant.base import Variant, choice
@@ -47,7 +47,16 @@ def _decide(case: tuple[int, int], grants: bool, rules: Rules) -> Rules:
         return grants if _case_of(node, request) == case else others.left_out or others.condition(node, request)
 
     question = "Does the rule allow voting for a candidate with this log?"
-    clause = Clause("up_to_date", "5.4.1", question, allows, _LAST_ENTRIES, _LAST_ENTRIES, objection=_objection)
+    clause = Clause(
+        "up_to_date",
+        "5.4.1",
+        question,
+        allows,
+        _LAST_ENTRIES,
+        _LAST_ENTRIES,
+        objection=_objection,
+        marks=markings.last_terms_and_indices,
+    )
     return replace(rules, may_grant_vote=with_clause(rules.may_grant_vote, clause))
 
 

@@ -7,7 +7,7 @@ from raft_core.explain import Clause, Judgement, choosing, with_clause
 from raft_core.messages import AppendEntries, Message
 from raft_core.node import Durable, Node
 from raft_core.role import Leader
-from raft_core.rules import Rules
+from raft_core.rules import Rules, markings
 from raft_core.rules.objections import Objections, because
 from raft_core.variant.base import choice
 
@@ -38,6 +38,7 @@ def _lead_on(rules: Rules) -> Rules:
         lambda node, message: not isinstance(node.role, Leader),
         "{node.name} is {node.role_words}",
         "{node.name} is {node.role_words}",
+        marks=markings.role,
     )
     return replace(rules, steps_down=with_clause(rules.steps_down, clause))
 
@@ -55,6 +56,7 @@ def _ignore_newer_terms(rules: Rules) -> Rules:
         "{request.term} ≤ {node.current_term}",
         "{request.term} > {node.current_term}",
         objection=lambda node, request: because(Objections.leads, server=node.name),
+        marks=markings.terms,
     )
     old = rules.accepts_entries
     return replace(

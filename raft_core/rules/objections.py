@@ -29,17 +29,17 @@ class Objections(Texts):
 
 
 class ShortObjections(Texts):
-    """Reasons that fit on a reply in flight, after "No:"."""
+    """Reasons that fit on a reply in flight, after "No:". The reply goes from the `server` to the `asker`."""
 
-    old_term = Text("old term")
+    old_term = Text("{asker}'s term is old")
     voted = Text("already voted")
-    behind = Text("log is behind")
-    shorter = Text("log is shorter")
+    behind = Text("{asker}'s log is behind")
+    shorter = Text("{asker}'s log is shorter")
     equal = Text("logs are equal")
-    refused = Text("not this log")
-    stranger = Text("not a member")
+    refused = Text("not {asker}'s log")
+    stranger = Text("{asker} isn't a member")
     has_leader = Text("leader is alive")
-    missing = Text("entries missing")
+    missing = Text("{server} lacks entries")
     differ = Text("logs differ")
 
 

@@ -3,8 +3,8 @@
 import { say } from "./phrases.js";
 
 /**
- * Return in two or three words why a reply refuses, such as "log is behind". Return null for any other message, and for
+ * Return in a few words why a reply refuses, such as "S3's log is behind". Return null for any other message, and for
  * the replies of a student's program or an imported log, whose reasons are unknown.
- * @param {{type: string, refusal?: string}} message
+ * @param {{type: string, from: string, to: string, refusal?: string}} message
  */
-export const refusalReason = ({ refusal }) => (refusal && say(refusal, {})) || null;
+export const refusalReason = ({ refusal, from, to }) => (refusal && say(refusal, { server: from, asker: to })) || null;

@@ -264,7 +264,7 @@ export class Messages {
     const heldWordings = (message) => {
       const { fsync_us, disk } = state.servers[message.from];
       if (!(rests || fsync_us || disk === "hangs") || hidesCounts(vm) || !isLabelled(message, vm)) return [];
-      return [message.vote_granted === false ? t("No: waiting for disk") : t("Waiting for disk"), ""];
+      return [message.vote_granted === false ? t("Reply waits for disk") : t("Waiting for disk"), ""];
     };
     const texts = new Map(placed.map((one) => [one, (one.message.id < 0 ? heldWordings : wordings)(one.message)]));
     const isBatched = (/** @type {Placed} */ one) =>

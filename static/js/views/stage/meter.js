@@ -70,7 +70,10 @@ function drawSlots({ tally, isAsked }, circle, { left, step, height, font }) {
 export function drawMeter(meter, { tagWidth, fonts }, height) {
   const { circles: [circle], term, kind, decided } = meter.tally;
   const [font, count] = [fonts.line, circle.stands.size];
-  const free = height < 1.2 * font ? 0 : tagWidth - count * MIN_SLOT * font - 2 * MARK;
+  // The voters' names say more than a caption that repeats the candidate's role.
+  const named = textWidth("S4", font, WEIGHT) + GAP + 1;
+  const slot = kind === "vote" && count * named + MARK <= tagWidth ? named : MIN_SLOT * font;
+  const free = height < 1.2 * font ? 0 : tagWidth - count * slot - 2 * MARK;
   const caption = longestFitting(meter.subject, free, font, 500);
   const left = caption ? textWidth(caption, font, 500) + MARK : 0;
   const step = Math.min(MAX_SLOT * font, (tagWidth - left - MARK + GAP) / count);

@@ -52,31 +52,31 @@ server S2 term=1 log=1
 timeout S1; run 40ms
 """
 AGREES = {
-    "old term": (("current_term", "newer_term"), r"is already in term (\d+)", r"^\d+ [<≤] {0}\b"),
+    "{asker}'s term is old": (("current_term", "newer_term"), r"is already in term (\d+)", r"^\d+ [<≤] {0}\b"),
     "already voted": (
         ("one_vote",),
         r"has (voted for S\d in term \d+)|(still belongs to S\d)",
         "already {0}|{1}$",
     ),
-    "log is behind": (
+    "{asker}'s log is behind": (
         ("up_to_date",),
         r"is from term (\d+), but S\d's is from term (\d+)|committed entry (\d+)",
         r"term (is )?{0}\b.*'s (is )?(\(term )?{1}\b|commitIndex {2}$",
     ),
-    "log is shorter": (
+    "{asker}'s log is shorter": (
         ("up_to_date",),
         r"index (\d+), but S\d's ends at index (\d+)",
         r"index (is )?{0}\b.*(index|'s is|'s) {1}\b",
     ),
     "logs are equal": (("up_to_date",), "logs are equal", r"(\(.*?\)), no newer than S\d's \1"),
-    "not this log": (("up_to_date",), r"Under its rule, (S\d) refuses", r"\), {0}'s is"),
-    "not a member": (("current_term",), "isn't in S.'s configuration", "isn't one of|who the members are"),
+    "not {asker}'s log": (("up_to_date",), r"Under its rule, (S\d) refuses", r"\), {0}'s is"),
+    "{asker} isn't a member": (("current_term",), "isn't in S.'s configuration", "isn't one of|who the members are"),
     "leader is alive": (
         ("leader_gone",),
         "(heard) from a leader|is the (lead)er",
         "it {0} from its leader|is the {1}er$",
     ),
-    "entries missing": (("prev_log_index",), r"no entry (\d+)\.", "prevLogIndex {0} >"),
+    "{server} lacks entries": (("prev_log_index",), r"no entry (\d+)\.", "prevLogIndex {0} >"),
     "logs differ": (("prev_log_term",), r"no entry (\d+) from term (\d+)", "at {0} doesn't have prevLogTerm {1}$"),
 }
 """For each short reason: the clauses that Why may cite, the shown sentence, and Why's sentence with the same values."""
@@ -100,7 +100,8 @@ def refusals(session, texts):
                         continue
                     decision = unsent[message.source].popleft()
                     if str(number) in said["refusals"]:
-                        yield said["refusals"][str(number)], *decision
+                        short = said["refusals"][str(number)].replace(f"S{message.source}", "{server}")
+                        yield short.replace(f"S{message.target}", "{asker}"), *decision
 
 
 @pytest.mark.slow
@@ -121,7 +122,7 @@ def test_the_shown_reason_agrees_with_why_under_each_variant_that_changes_voting
             seen[variant].add(short)
     assert set(seen) == {"", *CHANGED, *BUILT}
     assert set().union(*seen.values()) == {text.english for text in ShortObjections.all()}
-    assert "log is behind" not in seen["compares_log_length_only"]
+    assert "{asker}'s log is behind" not in seen["compares_log_length_only"]
     assert "already voted" not in seen["votes_twice"]
 
 

@@ -4,10 +4,11 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any
 
+from raft_core.analysis.decisions.find import MarkedDecision, find_reference_decision
 from raft_core.event import MessageDelivered
 from raft_core.explain import Verdict
 from raft_core.ids import ServerId
-from raft_core.messages import AppendEntriesReply
+from raft_core.messages import AppendEntries, AppendEntriesReply, RequestVote, RequestVoteReply
 from raft_core.programs.comparison import Comparison, compare
 from raft_core.programs.moment import ProgramState
 from raft_core.programs.player import Player
@@ -22,6 +23,17 @@ class ComparedAnswer:
     moment: ProgramState
     comparison: Comparison | None = None
     waits: bool = False
+
+    def find_decision(self, world: World) -> MarkedDecision | None:
+        """Return what Raft's rule compares for the same input, if it compares anything that the program reveals."""
+        comparison = self.comparison
+        if comparison is None or comparison.exchange is None or not comparison.knows_log:
+            return None
+        cause = comparison.exchange.cause
+        message = (
+            cause if isinstance(cause, RequestVote | RequestVoteReply | AppendEntries | AppendEntriesReply) else None
+        )
+        return find_reference_decision(world, comparison.exchange.before, message, comparison.verdicts)
 
     @property
     def document(self) -> dict[str, Any]:

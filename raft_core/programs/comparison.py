@@ -61,6 +61,12 @@ class Comparison:
     about: str
     rows: Sequence[Compared]
     verdicts: Sequence[Verdict]
+    exchange: Exchange | None = None
+
+    @property
+    def knows_log(self) -> bool:
+        """Whether the program has revealed enough for the reference to compare logs."""
+        return all(row.reference for row in self.rows if row.what in _BY_LOG)
 
     @property
     def difference(self) -> Compared | None:
@@ -110,7 +116,7 @@ def compare(
     rows += compare_requirements(exchange, player)
     if not moment.starts and all(row.what != "votedFor" for row in rows):
         rows += _compare_kept_vote(exchange.before, after)
-    return Comparison(exchange.about, rows, verdicts) if rows else None
+    return Comparison(exchange.about, rows, verdicts, exchange) if rows else None
 
 
 def _run_reference(

@@ -4,6 +4,7 @@ import json
 from itertools import chain
 from typing import Any, Final
 
+from raft_core.analysis.decisions.places import describe_decision
 from raft_core.event import MessageSent
 from raft_core.ids import SERVER_NAMES
 from raft_core.messages import Carrier
@@ -102,7 +103,10 @@ class Transcript:
         if isinstance(cause, Carrier) and (received := self._logged_message(cause, "from")):
             line["receive"] = received
         self._reference.observe_answer(world, before, machine, moment, cause)
-        line["note"] = ComparedAnswer(moment, self._reference.latest).document
+        answer = ComparedAnswer(moment, self._reference.latest)
+        line["note"] = answer.document
+        if (decision := answer.find_decision(world)) is not None and not decision.is_routine:
+            line["note"]["decision"] = describe_decision(decision, world)
         self._lines.append(line)
         self._count_at[world.position] = len(self._lines)
         self._note_requests(with_pending=True)

@@ -211,6 +211,15 @@ class Explain(BrowserFrame):
     client: str = Field("", max_length=40)
 
 
+class FindDecision(BrowserFrame):
+    """Ask what a server has compared in a step, so that the picture can mark it."""
+
+    type: Literal["find_decision"]
+    request: Request
+    branch: BranchId
+    position: Position
+
+
 class _OtherRunRequest(BrowserFrame):
     request: Request
     branch: BranchId
@@ -377,6 +386,7 @@ AnyBrowserFrame = (
     | Seek
     | Resume
     | Explain
+    | FindDecision
     | Preview
     | WhatIf
     | Diagnose
@@ -391,7 +401,7 @@ AnyBrowserFrame = (
     | CancelRequest
     | Sync
 )
-AnalysisRequest = Explain | Preview | Diagnose | JudgeGoal | FindNearMiss | SweepAction | PreviewMove
+AnalysisRequest = Explain | FindDecision | Preview | Diagnose | JudgeGoal | FindNearMiss | SweepAction | PreviewMove
 """The frames that change nothing and may take long. Each is about the run as the earlier frames have left it, and the
 later frames do not wait for its reply."""
 

@@ -375,8 +375,43 @@ class CauseMoment(Document):
     is_subject: bool = OPTIONAL
 
 
+class DecisionLabel(Document):
+    """What was decided, the comparison that is its `reason`, and the values that it points at.
+
+    A "remark" and a "message", which says what a message carried, may have no reason.
+    """
+
+    look: Literal["yes", "no", "remark", "message"]
+    says: str
+    reason: str
+    targets: list[Annotated[str, Field(pattern=r"^S\d(:\d+(\.\.\d+)?|\.(log|snapshot|removed))?$")]]
+
+
+class DecisionFigure(Document):
+    """What a server has compared in a step. It involves the `servers`, and `sent` names the entries of a request.
+
+    `spoken` has the labels for a screen reader. The decision `is_routine` if it has changed nothing.
+    """
+
+    labels: list[DecisionLabel]
+    servers: list[Annotated[str, Field(pattern=r"^S\d$")]]
+    sent: str
+    spoken: str
+    is_routine: bool
+
+
+class FoundDecision(ServerFrame):
+    """The reply to `find_decision`. The `decision` is null if the step has none, or if a lesson withholds it."""
+
+    type: Literal["decision"] = "decision"
+    request: int
+    branch: str
+    position: int
+    decision: DecisionFigure | None
+
+
 class DecidingStep(Document):
-    """The step whose rules settled a question. Its fields are as in `why`."""
+    """The step whose rules settled a question, as in `why`. Its `decision` marks the picture at `shown_at`."""
 
     position: int
     server: str | None
@@ -384,6 +419,8 @@ class DecidingStep(Document):
     text: str
     source: str | None
     verdicts: list[Verdict]
+    decision: DecisionFigure | None
+    shown_at: int
 
 
 class CauseAnswer(Document):
@@ -851,6 +888,7 @@ AnyServerFrame = (
     | Refused
     | Error
     | Why
+    | FoundDecision
     | OtherRun
     | Alternative
     | Diagnosis

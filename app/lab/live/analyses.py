@@ -15,7 +15,7 @@ from raft_core.analysis.work import SharedWork, Work
 
 IDLE_S: Final = 60.0
 """The time after the last slice or question at which the analyses are dropped, since they take megabytes."""
-MAX_KEPT: Final = {"answer": 16, "chain": 4, "sweep": 3, "moment": 4}
+MAX_KEPT: Final = {"answer": 16, "chain": 4, "decision": 4, "sweep": 3, "moment": 4}
 """The number of analyses of each kind that are kept, because a whole class asks what its presenter asks."""
 
 

@@ -5,13 +5,17 @@ from __future__ import annotations
 from dataclasses import replace
 
 from app.common.languages import Words
-from app.common.wire.server import CauseAnswer
+from app.common.wire.browser import FindDecision
+from app.common.wire.server import CauseAnswer, DecisionFigure, FoundDecision
+from app.lab.live.branching import check_position
 from app.lab.live.room import Room
 from app.learning.explain.causes import answer_documents, awaits_answer, withholds_answers
+from app.learning.explain.decisions import find_decision
 from raft_core.analysis.reruns.run import Run
 from raft_core.analysis.why.answer import MAX_QUESTIONS, find_answers
 from raft_core.analysis.why.effects import MAX_STEPS, explain_effects
 from raft_core.analysis.why.model import Subject, WhyAnswer
+from raft_core.analysis.work import Work
 from raft_core.ids import server_name
 from raft_core.sim.timeline import Branch
 
@@ -72,4 +76,18 @@ async def describe_answers(room: Room, branch: Branch, subject: Subject, words: 
         return []
     # What follows from an action changes as the run goes on.
     key = branch.id, subject, words.tag, answers[-1].says, len(answers[-1].moments)
-    return await room.answers.get(key, answer_documents(run_of(room, branch), answers, words))
+    return await room.answers.get(key, answer_documents(run_of(room, branch), answers, words, subject))
+
+
+async def decision_frame(room: Room, frame: FindDecision, words: Words) -> FoundDecision:
+    """Return the decision of a step in a viewer's language, unless it is withheld. A whole class shares it."""
+    branch, position = room.broadcast.stream(frame.branch).branch, frame.position
+    check_position(branch, position)
+
+    def find() -> Work[DecisionFigure | None]:
+        yield
+        return find_decision(room.session.timeline, branch, position, words)
+
+    is_open = not is_withheld(room, branch, position)
+    decision = await room.answers.get((branch.id, position, words.tag), find(), "decision") if is_open else None
+    return FoundDecision(request=frame.request, branch=branch.id, position=position, decision=decision)

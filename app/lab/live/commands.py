@@ -17,6 +17,7 @@ from app.common.wire.browser import (
     EarlierAnswers,
     Explain,
     FindBreak,
+    FindDecision,
     FindNearMiss,
     Finish,
     Fork,
@@ -43,7 +44,7 @@ from app.common.wire.schema import frame_type
 from app.common.wire.server import Accepted, Alternative, Refused, ServerFrame
 from app.lab.live import branching
 from app.lab.live.alternatives import keep_alternative, preview_frame
-from app.lab.live.answers import describe_answers, is_withheld, name_deciders
+from app.lab.live.answers import decision_frame, describe_answers, is_withheld, name_deciders
 from app.lab.live.branching import check_position
 from app.lab.live.challenges import goal_verdict, near_miss_frame
 from app.lab.live.counterexample_search import CounterexampleSearch, plan_for
@@ -84,7 +85,7 @@ LOOK_AHEAD_STEPS: Final = 2_000
 """The limits of `next_interesting`: ten simulated minutes or this many steps."""
 EXAMPLE: Final = "example "
 """The prefix with which *Show how* asks for the lab's moves, and their author in the trace."""
-WATCHER_FRAMES: Final = (Seek, Resume, Explain, Diagnose, Preview, SweepAction, PreviewMove)
+WATCHER_FRAMES: Final = (Seek, Resume, Explain, FindDecision, Diagnose, Preview, SweepAction, PreviewMove)
 Asking = (
     Intervene
     | Act
@@ -96,6 +97,7 @@ Asking = (
     | Fork
     | Seek
     | Explain
+    | FindDecision
     | Preview
     | WhatIf
     | SweepAction
@@ -166,7 +168,7 @@ async def _answer_to(room: Room, viewer: Viewer, frame: Asking) -> ServerFrame |
             return await fork(room, frame)
         case Seek():
             return seek(room, frame)
-        case Explain():
+        case Explain() | FindDecision():
             return await explain_step(room, viewer, frame)
         case Preview() | WhatIf() | SweepAction() | PreviewMove() | MoveAction():
             return await what_if(room, viewer, frame)
@@ -470,8 +472,10 @@ def resume(room: Room, viewer: Viewer, frame: Resume) -> None:
     viewer.wake()
 
 
-async def explain_step(room: Room, viewer: Viewer, frame: Explain) -> ServerFrame:
-    """Explain a step in the viewer's language."""
+async def explain_step(room: Room, viewer: Viewer, frame: Explain | FindDecision) -> ServerFrame:
+    """Explain a step in the viewer's language, or only say what was compared in it."""
+    if isinstance(frame, FindDecision):
+        return await decision_frame(room, frame, viewer.words)
     branch = room.broadcast.stream(frame.branch).branch
     check_position(branch, max(frame.position, frame.now))
     position, subject, words = frame.position, subject_of(frame), viewer.words

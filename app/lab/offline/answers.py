@@ -46,7 +46,7 @@ def answer_rows(
     servers = [Subject(last, each.id) for each in run.world().members()]
     for subject in list(dict.fromkeys([*violations, Subject(last), *servers, *reversed(subjects)]))[:limit]:
         answers = finish(find_answers(run, subject))
-        documents = finish(answer_documents(run, answers, words))
+        documents = finish(answer_documents(run, answers, words, subject))
         for number, answer in enumerate(answers):
             if tries_raft and isinstance(harm := answer.about, Harm):
                 t = words_for(run, answer, words)

@@ -12,7 +12,7 @@ import orjson
 from pydantic import ValidationError
 
 from app.common.languages import ENGLISH, ENGLISH_TAG, Words
-from app.common.wire.server import Branch, PaceNow, Played, RoomLimits, Welcome
+from app.common.wire.server import Branch, DecisionFigure, PaceNow, Played, RoomLimits, Welcome
 from app.lab.live.commits import Commits, committed_document
 from app.lab.live.event_texts import described_step
 from app.lab.offline.drawn import HiddenServerFilter
@@ -59,11 +59,12 @@ class LogReasons:
     """Why tab content for an imported log: each step's log line, plus the program's input and output if recorded."""
 
     rows: list[Row]
+    decisions: list[Row]
 
     def lines(self) -> Iterator[bytes]:
         """Yield the JSON lines to embed in the page."""
         yield orjson.dumps({"type": "reasons", "branch": MAIN, "first": 0, "rows": self.rows})
-        yield b'{"type":"verdicts","verdicts":[]}'
+        yield orjson.dumps({"type": "verdicts", "verdicts": [], "decisions": self.decisions})
 
 
 @dataclass(slots=True, frozen=True)
@@ -189,6 +190,7 @@ def render_log(observed: Observed, title: str, progress: Progress | None = None)
     meter = Meter(start, max(1_000, (observed.now_us - start.time_us) // READINGS), start.time_us)
     is_played = any(_played(line.note) for line in observed.lines[:1])
     pending: list[dict[str, Any]] = []
+    decisions: list[Row] = []
     for seen in observed.play():
         document = described_step(seen.step, seen.world, ())
         delta = writer.delta(seen.world, seen.found, None)
@@ -209,12 +211,15 @@ def render_log(observed: Observed, title: str, progress: Progress | None = None)
             document["sample"] = _observable(reading.sample)
         pending.append(server_filter.apply(document))
         rows.append(_row(seen, observed.files, is_played))
+        if decision := _decision(seen.line.note):
+            rows[-1]["decision"] = len(decisions)
+            decisions.append(decision)
         if len(pending) == MAX_FRAME_STEPS or seen.step.position == steps:
             frames.append(_frame(pending, seen.world.time_us))
             pending = []
         if progress is not None and seen.step.position % REPORT_EVERY == 0:
             progress(seen.step.position, steps)
-    return RenderedLog(title, frames, LogReasons(rows), steps)
+    return RenderedLog(title, frames, LogReasons(rows, decisions), steps)
 
 
 def _observable(sample: Sample) -> Sample:
@@ -321,6 +326,16 @@ def _played(note: object) -> Row | None:
     if not isinstance(note, dict) or "told" not in note:
         return None
     try:
-        return Played.model_validate({key: note[key] for key in note.keys() - {"requests"}}).model_dump(mode="json")
+        return Played.model_validate({key: note[key] for key in note.keys() - {"requests", "decision"}}).model_dump(
+            mode="json"
+        )
     except ValidationError:
+        return None
+
+
+def _decision(note: object) -> Row | None:
+    """Parse the decision in the note about a program's answer, if it has one."""
+    try:
+        return DecisionFigure.model_validate(note["decision"]).model_dump() if isinstance(note, dict) else None
+    except KeyError, ValidationError:
         return None

@@ -11,6 +11,7 @@ from typing import Any, Final
 import orjson
 
 from app.common.languages import ENGLISH, Words
+from app.learning.explain.decisions import decision_document
 from app.learning.explain.sentences import cause_sentence, headline
 from app.learning.explain.why import StepAccount, account, led_by, sole_actor
 from raft_core.analysis.status.model import WrongAnswer
@@ -27,7 +28,7 @@ EXPLAINED: Final = 20_000
 
 
 class Reasons:
-    """A table of explanations, with one row per branch position after the fork, and the verdicts they refer to.
+    """A table of explanations, with one row per branch position after the fork, and their verdicts and decisions.
 
     `answers` has the answers to some questions, and `withheld` the branches on which a lesson allows none yet.
     """
@@ -37,6 +38,7 @@ class Reasons:
         self._rows: dict[str, list[bytes]] = {}
         self._first: dict[str, int] = {}
         self._verdicts: dict[bytes, int] = {}
+        self._decisions: dict[bytes, int] = {}
         self._told = 0
         self.answers: list[Row] = []
         self.withheld: list[str] = []
@@ -49,8 +51,9 @@ class Reasons:
         listen: Listen,
         wrong_answers: Sequence[WrongAnswer] = (),
         action: Phrase | None = None,
+        before: World | None = None,
     ) -> None:
-        """Add the explanation for the next position of a branch.
+        """Add the explanation for the next position of a branch, with its decision if the world `before` is given.
 
         Past the `EXPLAINED` limit, rows for uninteresting steps have no verdicts.
         """
@@ -73,6 +76,8 @@ class Reasons:
                 and (said := self._row(account(world, step, server.id, decisions, words, wrong_answers, action))) != row
             ):
                 others[server.node.name] = said
+        if before and step and (decision := decision_document(before, step, decisions, world, words)):
+            row["decision"] = self._decisions.setdefault(decision.model_dump_json().encode(), len(self._decisions))
         rows.append(_encoded({**row, "led": led_by(step) if step is not None else None, "of": others}))
 
     def lines(self) -> list[bytes]:
@@ -82,10 +87,10 @@ class Reasons:
             % (orjson.dumps(branch), self._first[branch], b",".join(rows))
             for branch, rows in self._rows.items()
         ]
-        verdicts = b",".join(self._verdicts)
+        tables = b",".join(self._verdicts), b",".join(self._decisions)
         if self.answers or self.withheld:
             branches.append(orjson.dumps({"type": "answers", "rows": self.answers, "withheld": self.withheld}))
-        return [*branches, b'{"type":"verdicts","verdicts":[' + verdicts + b"]}"]
+        return [*branches, b'{"type":"verdicts","verdicts":[%b],"decisions":[%b]}' % tables]
 
     def _row(self, told: StepAccount) -> Row:
         verdicts = [

@@ -111,7 +111,8 @@ class _Renderer:
                 if self.explains:
                     world, wrong_answers = self.session.world(branch), stream.status.latest.wrong_answers
                     action = describe_action_at(timeline, branch, step.position)
-                    self.reasons.add(branch.id, world, step, partial(listen, step.position), wrong_answers, action)
+                    before, hear = timeline.world(branch, step.position - 1), partial(listen, step.position)
+                    self.reasons.add(branch.id, world, step, hear, wrong_answers, action, before)
                     subjects += list_subjects(step, recorded.last_position)
                 self._count()
         except ReplayError as error:

@@ -2,12 +2,17 @@
 
 from __future__ import annotations
 
+from typing import Final
+
 from app.common.languages import Words
 from app.common.wire.browser import Explain, Preview, WhatIf
 from app.common.wire.server import CauseAnswer, CauseMoment, DecidingStep
 from app.learning.explain.client_words import ClientWords
+from app.learning.explain.decisions import find_decision
 from app.learning.explain.why import account
 from app.learning.lessons import Progress
+from raft_core import event as happened
+from raft_core.analysis.decisions.find import DecisionKind
 from raft_core.analysis.reruns.run import Run
 from raft_core.analysis.why.alternative import is_own_request
 from raft_core.analysis.why.effect_texts import Effects
@@ -16,6 +21,15 @@ from raft_core.analysis.why.model import CausalMoment, Subject, WhyAnswer
 from raft_core.analysis.work import Work
 from raft_core.ids import NOBODY, server_name, server_number
 from raft_core.sim.world import World
+
+DECISION_KINDS: Final[dict[type, DecisionKind]] = {
+    happened.VoteGranted: "vote",
+    happened.VoteRefused: "vote",
+    happened.PreVoteAnswered: "vote",
+    happened.EntriesRejected: "entries",
+    happened.EntriesTruncated: "entries",
+}
+"""The decision to draw for an answer about an event, because its step may also have made a leader step down."""
 
 
 def subject_of(frame: Explain | Preview | WhatIf) -> Subject:
@@ -57,13 +71,13 @@ def may_move_action(progress: Progress, directive: str) -> bool:
     return not progress.held and not any(is_open[progress.step :])
 
 
-def answer_documents(run: Run, answers: list[WhyAnswer], words: Words) -> Work[list[CauseAnswer]]:
-    """Translate some answers, each with the rules of the step that decided it."""
+def answer_documents(run: Run, answers: list[WhyAnswer], words: Words, subject: Subject) -> Work[list[CauseAnswer]]:
+    """Translate the answers about a subject, each with the rules of the step that decided it."""
     documents = []
     for answer in answers:
         t = words_for(run, answer, words)
         moments = [_moment_document(run, answer, moment, t) for moment in answer.moments]
-        decided = _step_document(run, answer.decided_at, words) if answer.decided_at else None
+        decided = _step_document(run, answer, max(subject.position, subject.now), words) if answer.decided_at else None
         documents.append(
             CauseAnswer(
                 question=t(answer.question),
@@ -83,7 +97,8 @@ def words_for(run: Run, answer: WhyAnswer, words: Words) -> Words:
     return ClientWords(words, run.world(answer.moments[-1].position))
 
 
-def _step_document(run: Run, position: int, t: Words) -> DecidingStep:
+def _step_document(run: Run, answer: WhyAnswer, shown_at: int, t: Words) -> DecidingStep:
+    position, kind = answer.decided_at, DECISION_KINDS.get(type(answer.about))
     verdicts, wrong = run.session.timeline.explain(run.branch, position), run.status.at(position).wrong_answers
     told = account(run.world(position), run.step(position), None, verdicts, t, wrong)
     return DecidingStep(
@@ -93,6 +108,8 @@ def _step_document(run: Run, position: int, t: Words) -> DecidingStep:
         text=told.text,
         source=told.source,
         verdicts=told.verdicts,
+        decision=find_decision(run.session.timeline, run.branch, position, t, kind, shown_at),
+        shown_at=max(position, shown_at),
     )
 
 

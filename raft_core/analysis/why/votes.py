@@ -106,7 +106,9 @@ def explain_refusal(history: History, event: VoteRefused | PreVoteAnswered | Can
     if isinstance(event, CandidateIgnored):
         says, moments = Answers.sticks(), trace_term(history, candidate, event.term - 1, sent)
     elif says.key in (Objections.older_log.key, Objections.shorter_log.key):
-        moments = trace_lack(history, candidate, voter, position)
+        # The voter has compared only its last entry. It never looks for one that the candidate lacks.
+        *moments, lack = trace_lack(history, candidate, voter, position, node.log.last_index)
+        moments = moments if lack.index else [*moments, lack]
     elif says.key == Objections.voted.key and history.node(candidate, sent).current_term == node.current_term:
         rivals = Moments.rivals(one=server_name(node.voted_for), other=server_name(candidate), term=node.current_term)
         stood = max(sent, history.find_candidate(node.voted_for, node.current_term - 1, position)[1])

@@ -363,7 +363,39 @@
  */
 
 /**
- * The step whose rules settled a question. Its fields are as in `why`.
+ * What was decided, the comparison that is its `reason`, and the values that it points at.
+ *
+ * A "remark" and a "message", which says what a message carried, may have no reason.
+ * @typedef {object} DecisionLabel
+ * @property {"yes"|"no"|"remark"|"message"} look
+ * @property {string} says
+ * @property {string} reason
+ * @property {string[]} targets
+ */
+
+/**
+ * What a server has compared in a step. It involves the `servers`, and `sent` names the entries of a request.
+ *
+ * `spoken` has the labels for a screen reader. The decision `is_routine` if it has changed nothing.
+ * @typedef {object} DecisionFigure
+ * @property {DecisionLabel[]} labels
+ * @property {string[]} servers
+ * @property {string} sent
+ * @property {string} spoken
+ * @property {boolean} is_routine
+ */
+
+/**
+ * The reply to `find_decision`. The `decision` is null if the step has none, or if a lesson withholds it.
+ * @typedef {object} FoundDecision
+ * @property {number} request
+ * @property {string} branch
+ * @property {number} position
+ * @property {DecisionFigure|null} decision
+ */
+
+/**
+ * The step whose rules settled a question, as in `why`. Its `decision` marks the picture at `shown_at`.
  * @typedef {object} DecidingStep
  * @property {number} position
  * @property {string|null} server
@@ -371,6 +403,8 @@
  * @property {string} text
  * @property {string|null} source
  * @property {Verdict[]} verdicts
+ * @property {DecisionFigure|null} decision
+ * @property {number} shown_at
  */
 
 /**
@@ -820,6 +854,7 @@
  *   ({type: "refused"} & Refused) |
  *   ({type: "error"} & Error) |
  *   ({type: "why"} & Why) |
+ *   ({type: "decision"} & FoundDecision) |
  *   ({type: "other_run"} & OtherRun) |
  *   ({type: "alternative"} & Alternative) |
  *   ({type: "diagnosis"} & Diagnosis) |
@@ -835,7 +870,7 @@
  */
 
 /** The types of the frames that the server sends. */
-export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "other_run", "alternative", "diagnosis", "goal_verdict", "timing", "near_miss", "goals", "question", "viewers", "heartbeat", "search"]);
+export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "decision", "other_run", "alternative", "diagnosis", "goal_verdict", "timing", "near_miss", "goals", "question", "viewers", "heartbeat", "search"]);
 
 /**
  * A frame from the browser, before the socket adds `request`.
@@ -857,6 +892,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  *   {type: "seek", branch: string, position: number} |
  *   {type: "resume", branch: string, position: number, until?: number} |
  *   {type: "explain", branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean, client: string} |
+ *   {type: "find_decision", branch: string, position: number} |
  *   {branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean, client: string, answer: number, action: number, with_raft: boolean, type: "preview"} |
  *   {branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean, client: string, answer: number, action: number, with_raft: boolean, type: "what_if", as_previewed: boolean} |
  *   {type: "diagnose", branch: string, position: number} |
@@ -874,7 +910,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  */
 
 /** The types of the frames that need a `request` number, which the reply repeats. */
-export const NUMBERED = new Set(["intervene", "act", "restart_step", "open_step", "skip_question", "step", "next_interesting", "fork", "seek", "explain", "preview", "what_if", "diagnose", "judge_goal", "find_near_miss", "sweep", "preview_move", "move_action", "answer", "find_break", "sync"]);
+export const NUMBERED = new Set(["intervene", "act", "restart_step", "open_step", "skip_question", "step", "next_interesting", "fork", "seek", "explain", "find_decision", "preview", "what_if", "diagnose", "judge_goal", "find_near_miss", "sweep", "preview_move", "move_action", "answer", "find_break", "sync"]);
 
 /** The verbs of Raft script that disturb no lesson. */
 export const HARMLESS_VERBS = new Set(["client", "deliver", "heartbeat"]);

@@ -13,6 +13,7 @@ import { Playhead } from "../state/playhead.js";
 import { keepFocus } from "../page/focus.js";
 import { isProjecting } from "../page/projector.js";
 import { createBlameFinder } from "./blame.js";
+import { createDecisionFinder } from "./decision.js";
 import { createRequestCanceller } from "./unwanted_requests.js";
 import { createOutlineFiller } from "../room/outlines.js";
 import { createReceive } from "../room/receive.js";
@@ -269,10 +270,10 @@ export function openLab(makeSource, recorded = null, more = []) {
     resumeAtEdge: false,
     resumeFrom: null,
   };
-  const blame = createBlameFinder(lab);
+  const [blame, decisions] = [createBlameFinder(lab), createDecisionFinder(lab)];
   lab.source = makeSource(lab, {
     frame: (frame) => {
-      if (blame.take(frame)) return;
+      if (decisions.take(frame) || blame.take(frame)) return;
       loop.catchUp();
       const isFirst = frame.type === "welcome" && lab.uiState.life === "";
       receive(frame);
@@ -290,7 +291,7 @@ export function openLab(makeSource, recorded = null, more = []) {
   const headline = createHeadline(landmark("headline"), send, (says) => narrator.tell(says));
   const fromViewpoint = createViewpointFilter();
   const asSeen = (/** @type {View} */ view) => inOtherRun(fromViewpoint(view));
-  const askers = [createOutlineFiller(lab), blame, createRequestCanceller(lab)];
+  const askers = [createOutlineFiller(lab), blame, decisions, createRequestCanceller(lab)];
   const services = [menu, palette, narrator, asSeen(headline), ...askers];
   const loop = new Loop(lab, [...makeViews(send, asSeen, client, actions, narrator), ...services, ...more]);
   lab.changed = () => loop.changed();

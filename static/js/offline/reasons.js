@@ -1,6 +1,6 @@
 // Answers Why requests from a recording, which has one row per step and stores each distinct verdict once.
 
-/** @import { Branch, ChainLink, Played, Verdict, Why } from "../generated/frames.js" */
+/** @import { Branch, ChainLink, DecisionFigure, Played, Verdict, Why } from "../generated/frames.js" */
 /** @import { Store } from "../state/store.js" */
 
 const MAX_CHAIN_LENGTH = 40;
@@ -12,11 +12,13 @@ const MAX_CHAIN_LENGTH = 40;
  */
 
 /**
- * @typedef {Said & {led: number|null, of?: Record<string, Said>}} Row `led` is the position of the step that caused
- *   this one
+ * @typedef {Said & {led: number|null, of?: Record<string, Said>, decision?: number}} Row `led` is the position of the
+ *   step that caused this one
  */
 
 /** @typedef {{branch: string, first: number, rows: Row[]}} Rows the rows of one branch after its fork */
+
+/** @typedef {{verdicts: Verdict[], decisions: DecisionFigure[]}} Tables what the rows refer to by number */
 
 export class Reasons {
   /** @type {Map<string, Rows>} */
@@ -24,13 +26,14 @@ export class Reasons {
 
   /**
    * @param {Rows[]} rows
-   * @param {Verdict[]} verdicts
+   * @param {Tables} tables
    * @param {Pick<Store, "stepAt">} store
    * @param {Branch[]} branches
    */
-  constructor(rows, verdicts, store, branches) {
+  constructor(rows, { verdicts, decisions }, store, branches) {
     this.#rows = new Map(rows.map((each) => [each.branch, each]));
     this.verdicts = verdicts;
+    this.decisions = decisions;
     this.store = store;
     this.branches = new Map(branches.map((branch) => [branch.id, branch]));
   }
@@ -64,6 +67,15 @@ export class Reasons {
       at = row.led;
     }
     return links.reverse();
+  }
+
+  /**
+   * Return the decision of a step, or null if it has none.
+   * @param {string} branch
+   * @param {number} position
+   */
+  decision(branch, position) {
+    return this.decisions[this.#row(branch, position)?.decision ?? -1] ?? null;
   }
 
   /**

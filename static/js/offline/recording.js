@@ -1,6 +1,6 @@
 // A frame source backed by a recording. It answers read-only requests and rejects all others.
 
-/** @import { Branch, BrowserFrame, ServerFrame, Verdict } from "../generated/frames.js" */
+/** @import { Branch, BrowserFrame, ServerFrame } from "../generated/frames.js" */
 /** @import { FileFormat, Recorded } from "../types/view.js" */
 /** @import { Lab, Listeners, Source } from "../room/lab.js" */
 /** @import { Answers } from "./answers.js" */
@@ -16,7 +16,7 @@ import { Reasons } from "./reasons.js";
  * @typedef {(
  *   {type: "recorded"} & Recorded |
  *   {type: "reasons"} & Rows |
- *   {type: "verdicts", verdicts: Verdict[]} |
+ *   ({type: "verdicts"} & import("./reasons.js").Tables) |
  *   {type: "answers"} & Answers |
  *   {type: "file"} & SavedFile |
  *   ServerFrame
@@ -28,8 +28,8 @@ export class Recording {
   #frames = [];
   /** @type {Rows[]} */
   #rows = [];
-  /** @type {Verdict[]} */
-  #verdicts = [];
+  /** @type {import("./reasons.js").Tables} */
+  #tables = { verdicts: [], decisions: [] };
   /** @type {Answers} */
   #answers = { rows: [], withheld: [] };
   /** @type {SavedFile[]} */
@@ -51,7 +51,7 @@ export class Recording {
   #take(line) {
     if (line.type === "recorded") this.about = line;
     else if (line.type === "reasons") this.#rows.push(line);
-    else if (line.type === "verdicts") this.#verdicts = line.verdicts;
+    else if (line.type === "verdicts") this.#tables = line;
     else if (line.type === "answers") this.#answers = line;
     else if (line.type === "file") this.#files.push(line);
     else {
@@ -67,7 +67,7 @@ export class Recording {
    * @returns {Source}
    */
   playedTo(lab, listeners) {
-    const reasons = new Reasons(this.#rows, this.#verdicts, lab.store, this.#branches);
+    const reasons = new Reasons(this.#rows, this.#tables, lab.store, this.#branches);
     return {
       connect: () => {
         for (const frame of this.#frames) listeners.frame(frame);
@@ -92,6 +92,12 @@ export class Recording {
       const why = reasons.why(frame.branch, frame.position, frame.server, 0);
       if (why) listeners.frame({ ...why, ...findAnswers(this.#answers, frame, store) });
       return why && 0;
+    }
+    if (frame.type === "find_decision") {
+      const { branch, position } = frame;
+      const decision = this.#answers.withheld.includes(branch) ? null : reasons.decision(branch, position);
+      listeners.frame({ type: "decision", request: 0, branch, position, decision });
+      return 0;
     }
     if (frame.type === "select_branch") {
       listeners.frame({ type: "branches", branches: this.#branches, branch: frame.branch, because: null });

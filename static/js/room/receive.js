@@ -362,6 +362,7 @@ export function createReceive(lab) {
       lab.askedSubjects.delete(frame.request);
       followOtherRun(lab);
     },
+    decision: (frame) => void (uiState.foundDecision = frame),
     other_run: (frame) => receiveOtherRun(lab, frame),
     alternative: ({ original }) => {
       // The new branch arrives after this reply.

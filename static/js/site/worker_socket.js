@@ -12,7 +12,7 @@ const HEARTBEAT = '{"type":"heartbeat"}';
 const HEARTBEAT_MS = 4000;
 const ABNORMAL = 1006;
 /** The read-only requests. A recording continues while they wait for Python. */
-const READING = new Set(["explain", "preview", "diagnose", "cancel_request", "seek", "resume"]);
+const READING = new Set(["explain", "find_decision", "preview", "diagnose", "cancel_request", "seek", "resume"]);
 const EARLIER = "earlier_answers";
 
 export class WorkerSocket {

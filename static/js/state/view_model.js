@@ -9,6 +9,7 @@
 import { pickingOf } from "../raft/picking.js";
 import { nameAuthorsIn } from "../raft/lamps.js";
 import { chosenAnswer, decisionOf, shownCause } from "./answers.js";
+import { shownDecision } from "./decision.js";
 import { layoutOf } from "./layout.js";
 import { openOtherRun } from "./other_run.js";
 import { speedAfter } from "./pacing.js";
@@ -60,6 +61,7 @@ import { speedAfter } from "./pacing.js";
  * @property {Standing|null} standing
  * @property {string} life identifies the server's current instance of the room, and changes on a restart
  * @property {Why|null} why
+ * @property {import("../generated/frames.js").FoundDecision} [foundDecision] the room's latest reply about a decision
  * @property {import("../types/view.js").WhySubject} [whySubject]
  * @property {import("../types/view.js").WhySubject} [answeredSubject] the subject of `why`, which can be an earlier one
  * @property {import("./other_run.js").OtherRun|null} [otherRun]
@@ -269,7 +271,8 @@ export function viewModel(store, playhead, uiState, at_ms) {
   const layout = layoutOf(uiState, state);
   const decision = layout.folded.includes("inspector") ? null : decisionOf(answer);
   if (state && layout.picture === "lamps") nameAuthorsIn(state);
-  return {
+  /** @type {ViewModel} */
+  const vm = {
     state,
     previous: position > 0 ? store.stateAt(branch, position - 1) : null,
     stateAt: (at) => store.stateAt(branch, at),
@@ -384,6 +387,10 @@ export function viewModel(store, playhead, uiState, at_ms) {
     prefersTerms: uiState.prefersTerms,
     behind: playhead.live || playhead.isHeldBack ? 0 : Math.max(0, edge.position - uiState.seen),
   };
+  vm.decision = shownDecision(vm, uiState);
+  // The decision takes the place of the note of an answer's moment.
+  if (vm.decision && cause) vm.figure = null;
+  return vm;
 }
 
 /**

@@ -153,6 +153,7 @@
  * @property {readonly string[]} [opened] the panels that the user has opened in this lesson step
  * @property {import("../generated/frames.js").StepFigure[]} [figures] the figures that the run has reached
  * @property {import("../generated/frames.js").StepFigure|null} [figure] the figure that the picture shows
+ * @property {import("../generated/frames.js").DecisionFigure|null} [decision] the decision that the picture marks
  * @property {import("../generated/frames.js").StepFigure|null} [cause] that figure, if it is a moment of the answer in
  *   the Why tab
  * @property {boolean} [hidesValues]

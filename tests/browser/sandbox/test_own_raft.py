@@ -82,6 +82,7 @@ def test_a_counterexample_opens_at_the_mistake(page: Page, tmp_path: Path) -> No
     inspector = Lab(page).inspector
     expect(inspector.get_by_role("heading", name="Your program and the paper differ")).to_be_visible()
     expect(inspector.get_by_role("row", name="vote granted yes no")).to_be_visible()
+    expect(page.locator(".decision-label").last).to_contain_text(re.compile("By Raft's rule.*refuses to vote"))
 
 
 def test_the_command_in_a_report_opens_the_failure_to_play_on(page: Page, tmp_path: Path, capsys, monkeypatch) -> None:
@@ -98,6 +99,7 @@ def test_the_command_in_a_report_opens_the_failure_to_play_on(page: Page, tmp_pa
         try:
             lab = Lab(page).open(next(line for line in process.stdout if "repeats the failed test" in line).split()[-1])
             expect(lab.inspector.get_by_role("row", name="role candidate follower")).to_be_visible()
+            expect(page.locator(".decision-label").last).to_contain_text("By Raft's rule, not your program's")
             expect(page.get_by_role("img", name="all hold")).to_have_count(0)
             lab.inspect("Safety")
             expect(lab.inspector.get_by_text("is still a candidate")).to_be_visible()

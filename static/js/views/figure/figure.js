@@ -1,12 +1,14 @@
 // The figure on which a lesson step ends: it fades what the step is not about, and puts its notes on the picture.
+// A decision fades the other logs, and has labels.
 
 import { setData } from "../../page/shell.js";
 import { isStepFigure, omits } from "./contents.js";
+import { createLabels } from "./labels.js";
 import { Notes } from "./notes.js";
 import { fadeOthers, findTarget } from "./targets.js";
 
 /**
- * @import { StepFigure } from "../../generated/frames.js"
+ * @import { DecisionFigure, StepFigure } from "../../generated/frames.js"
  * @import { View, ViewModel } from "../../types/view.js"
  */
 
@@ -35,17 +37,23 @@ const omittedParts = (vm) =>
  * @returns {View}
  */
 export function createFigure(root) {
-  /** @type {StepFigure|null} */
-  let shown = null;
-  const notes = new Notes(root, () => [...document.querySelectorAll(PANES)], findTarget, () => fadeOthers(shown));
+  /** @type {[StepFigure|null, DecisionFigure|null]} */
+  let shown = [null, null];
+  const [panes, fade] = [() => [...document.querySelectorAll(PANES)], () => fadeOthers(...shown)];
+  const notes = new Notes(root, panes, findTarget, fade);
+  // The labels keep to the cluster and the logs, so that the text of Why stays readable.
+  const showLabels = createLabels(root, () => panes().filter(({ id }) => id === "stage" || id === "logs"), fade);
   return {
     update(vm) {
-      const { figure = null } = vm;
+      const { figure = null, decision = null } = vm;
       setData(document.body, "omits", omittedParts(vm).join(" ") || null);
-      if (figure === shown || JSON.stringify(figure) === JSON.stringify(shown)) return;
-      shown = figure;
+      const isSame = figure === shown[0] && decision === shown[1];
+      if (isSame || JSON.stringify([figure, decision]) === JSON.stringify(shown)) return;
+      shown = [figure, decision];
       setData(document.body, "figure", figure && (figure.notes.length > 0 ? "noted" : "plain"));
+      setData(document.body, "decision", decision && "drawn");
       notes.show(figure && figure.notes);
+      showLabels(decision);
     },
   };
 }

@@ -24,13 +24,17 @@ const NUMBER_EM = 1.2;
 /**
  * Return the sizes that a note can have. Each is as narrow as its lines.
  * @param {HTMLElement} note
+ * @param {number[]} [widths]
  */
-function sizesOf(note) {
-  return WIDTHS.map((most) => {
+export function sizesOf(note, widths = WIDTHS) {
+  return widths.map((most) => {
     Object.assign(note.style, { width: "", maxWidth: `${most}em` });
-    const { paddingLeft } = getComputedStyle(note);
+    const { paddingLeft, paddingRight } = getComputedStyle(note);
     const text = /** @type {HTMLElement} */ (note.firstElementChild);
-    return { width: text.offsetWidth + 2 * parseFloat(paddingLeft) + 2, height: note.offsetHeight };
+    return {
+      width: text.offsetWidth + parseFloat(paddingLeft) + parseFloat(paddingRight) + 2,
+      height: note.offsetHeight,
+    };
   });
 }
 
@@ -48,7 +52,7 @@ const drawNote = ({ says }, index) =>
  * Draw a line. Its end has a dot, because a line between the entries of logs passes many other frames.
  * @param {Point[]} line
  */
-const drawLine = ([from, to]) =>
+export const drawLine = ([from, to]) =>
   svg`
     <path d="M${from.x},${from.y}L${to.x},${to.y}" />
     <circle cx="${to.x}" cy="${to.y}" r="3.5" />
@@ -71,6 +75,31 @@ function boxesAlong([a, b]) {
     const [x, y] = [a.x + (b.x - a.x) * i / count, a.y + (b.y - a.y) * i / count];
     return { left: x - 3, right: x + 3, top: y - 3, bottom: y + 3 };
   });
+}
+
+/**
+ * Return a function that sets the panes to watch. When they change, `draw` is called, and again after their transitions.
+ * @param {() => void} draw
+ * @returns {(panes: Element[]) => void}
+ */
+export function watchPanes(draw) {
+  /** @type {ReturnType<typeof setTimeout>[]} */
+  let timers = [];
+  function schedule() {
+    timers.forEach(clearTimeout);
+    timers = [0, SETTLE_MS].map((delay) => setTimeout(draw, delay));
+  }
+  const [mutations, sizes] = [new MutationObserver(schedule), new ResizeObserver(schedule)];
+  return (panes) => {
+    mutations.disconnect();
+    sizes.disconnect();
+    document.removeEventListener("scroll", schedule, true);
+    if (panes.length > 0) document.addEventListener("scroll", schedule, { capture: true, passive: true });
+    for (const pane of panes) {
+      mutations.observe(pane, { childList: true, characterData: true, subtree: true, attributeFilter: ["transform"] });
+      sizes.observe(pane);
+    }
+  };
 }
 
 export class Notes {
@@ -96,9 +125,7 @@ export class Notes {
   #measured = new Map();
   /** The size of the window when the notes last tried a place beside their targets. */
   #window = "";
-  #timers = /** @type {ReturnType<typeof setTimeout>[]} */ ([]);
-  #mutations = new MutationObserver(() => this.#schedule());
-  #sizes = new ResizeObserver(() => this.#schedule());
+  #watch = watchPanes(() => this.#draw());
   #beforeDraw;
 
   /**
@@ -120,27 +147,9 @@ export class Notes {
     this.#nodes = this.#notes.map(drawNote);
     this.#measured.clear();
     this.#root.replaceChildren(this.#marks, ...this.#nodes);
-    this.#mutations.disconnect();
-    this.#sizes.disconnect();
-    document.removeEventListener("scroll", this.#schedule, true);
-    if (notes) document.addEventListener("scroll", this.#schedule, { capture: true, passive: true });
-    for (const pane of notes ? this.#panes() : []) {
-      this.#mutations.observe(pane, {
-        childList: true,
-        characterData: true,
-        subtree: true,
-        attributeFilter: ["transform"],
-      });
-      this.#sizes.observe(pane);
-    }
+    this.#watch(notes ? this.#panes() : []);
     this.#draw();
   }
-
-  /** Draw now, and again when transitions have ended. */
-  #schedule = () => {
-    this.#timers.forEach(clearTimeout);
-    this.#timers = [0, SETTLE_MS].map((delay) => setTimeout(() => this.#draw(), delay));
-  };
 
   #draw() {
     this.#beforeDraw();

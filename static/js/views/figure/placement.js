@@ -45,7 +45,7 @@ const MAX_COST = 900;
  * @param {Box} to
  * @returns {[Point, Point][]}
  */
-function shortLines(from, { left, right, top, bottom }) {
+export function shortLines(from, { left, right, top, bottom }) {
   const aims = [[(left + right) / 2, (top + bottom) / 2], [right - 1, bottom - 1], [left + 1, top + 1]];
   return aims.map(([aimX, aimY]) => {
     const x = clamp(aimX, from.left + MARGIN, from.right - MARGIN);
@@ -55,7 +55,7 @@ function shortLines(from, { left, right, top, bottom }) {
 }
 
 /** @param {[Point, Point]} line */
-const lengthOf = ([a, b]) => Math.hypot(a.x - b.x, a.y - b.y);
+export const lengthOf = ([a, b]) => Math.hypot(a.x - b.x, a.y - b.y);
 
 /**
  * @param {[Point, Point]} line
@@ -116,7 +116,7 @@ const costOf = (rank, lengths) =>
  * @param {Box} a
  * @param {Box} b
  */
-const gapBetween = (a, b) =>
+export const gapBetween = (a, b) =>
   Math.hypot(Math.max(0, a.left - b.right, b.left - a.right), Math.max(0, a.top - b.bottom, b.top - a.bottom));
 
 /**
@@ -136,7 +136,7 @@ function minCostIn(area, rank, targets) {
  * @param {Size} size
  * @param {number} step
  */
-function* boxesIn(area, { width, height }, step) {
+export function* boxesIn(area, { width, height }, step) {
   for (let x = area.left; x + width < area.right; x += step) {
     for (let y = area.top; y + height < area.bottom; y += step) {
       yield { left: x, right: x + width, top: y, bottom: y + height };

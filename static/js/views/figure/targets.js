@@ -4,7 +4,7 @@ import { pointedEntries, selectorsOf } from "../pointing.js";
 import { isAboutOthers, serversIn, targetsOf } from "./contents.js";
 import { isDrawn } from "./scene.js";
 
-/** @import { StepFigure } from "../../generated/frames.js" */
+/** @import { DecisionFigure, StepFigure } from "../../generated/frames.js" */
 
 /** @type {Record<string, string>} */
 const NAMED = {
@@ -46,6 +46,8 @@ function alternatives(target) {
   if (target === "majority") return [meterOr("#stage", ".voter-count")];
   if (server && ["label", "timer", "received"].includes(part[0])) return [`${node} > .tag`, row];
   if (part[0] === "commit" && server) return [`.mx-row[data-server="${server}"] > .front`, `${node} > .body`];
+  if (part[0] === "snapshot" && server) return [`.mx-row[data-server="${server}"] > .snap`, row, `${node} > .body`];
+  if (part[0] === "log" && server) return [row, `${node} > .body`];
   if (target.endsWith("removed")) return [".mx-removed > .cell"];
   if (server) return [`${node} > .body`, row];
   if (part.length > 0) return [`[data-target="${part.join(".")}"]`];
@@ -113,11 +115,23 @@ function unfocused(figure) {
 }
 
 /**
- * Give the attribute `data-faded` to whatever a figure is not about, and remove it from all other elements.
- * @param {StepFigure|null} figure
+ * Return the entries of the logs that a decision has not looked at, if it has looked at any. The stage stays as it is,
+ * because the user goes on from there.
+ * @param {DecisionFigure} decision
  */
-export function fadeOthers(figure) {
-  const wanted = new Set(figure ? unfocused(figure) : []);
+function uninvolved({ labels, servers }) {
+  if (!labels.some(({ targets }) => targets.some((target) => /:|\.snapshot/.test(target)))) return [];
+  const others = servers.map((id) => `[data-server="${id}"]`).join();
+  return [...document.querySelectorAll(`.mx-row[data-server]:not(${others}) > :is(.cell, .snap, .front)`)];
+}
+
+/**
+ * Give the attribute `data-faded` to whatever a figure or a decision is not about, and remove it from all other elements.
+ * @param {StepFigure|null} figure
+ * @param {DecisionFigure|null} [decision]
+ */
+export function fadeOthers(figure, decision) {
+  const wanted = new Set(decision ? uninvolved(decision) : figure ? unfocused(figure) : []);
   for (const node of document.querySelectorAll("[data-faded]")) {
     if (!wanted.delete(node)) node.removeAttribute("data-faded");
   }

@@ -3,7 +3,7 @@
 import { html } from "../../page/html.js";
 import { drawLogRow, drawLogTable } from "../../page/log_table.js";
 
-export const COLUMNS = 5;
+const COLUMNS = 5;
 
 /**
  * @typedef {object} Row

@@ -12,7 +12,7 @@ import { stepAt } from "../fold.js";
 import { createLazyView } from "../lazy.js";
 import { drawMessage } from "./message_card.js";
 import { drawAnswer, drawChain } from "./why_answer.js";
-import { drawPictures } from "./why_picture.js";
+import { drawArrived } from "./why_picture.js";
 import { drawPlayed } from "./why_played.js";
 import { decisions } from "./why_rules.js";
 import { ExplanationRequester, selectedMessage } from "./why_target.js";
@@ -136,7 +136,7 @@ export class WhyTab {
     ];
     const decision = html`
       <p class="why-p">${emphasize(why.text)}</p>
-      ${guard([asked, vm.answer, step], () => drawPictures(why, step, vm))}
+      ${guard([asked, vm.answer, step], () => step && drawArrived(why, step, vm))}
       ${why.bare ? html`<p class="why-bare muted">${bare}</p>` : null}
       ${guard([asked, vm.answer, step], rules)}
     `;

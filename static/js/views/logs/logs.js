@@ -1,5 +1,6 @@
 // The log matrix: one row per server and one column per index. Only the visible cells are rendered.
 
+import { pointedTargets } from "../../state/decision.js";
 import { statusOf } from "../../raft/status.js";
 import { shortcutsEnabled } from "../../page/shell.js";
 import { committedIn } from "../../raft/committed.js";
@@ -22,7 +23,15 @@ import { carried, hoveredServer, incoming, moveBy, preview, progressShown } from
 import { pickableIn } from "../../raft/picking.js";
 import { notesOf, placeNotes } from "./notes.js";
 import { columnOf, createRow } from "./row.js";
-import { drawPointed, evidenceRange, notedRange, rangeOfEnds, rangeWithCommands, violatedRange } from "./pointed.js";
+import {
+  drawPointed,
+  drawSent,
+  evidenceRange,
+  notedRange,
+  rangeOfEnds,
+  rangeWithCommands,
+  violatedRange,
+} from "./pointed.js";
 import { textWidth } from "../stage/measure.js";
 import {
   cellSize,
@@ -200,7 +209,8 @@ class LogMatrix {
     if (before?.pickVotes && (!vm.pickVotes || (before.held && !vm.held))) this.#window.follow = true;
     const sameDesk = before !== null && !hasNewVoters && vm.selection === before.selection &&
       vm.hover === before.hover &&
-      vm.branch === before.branch && vm.figure === before.figure && vm.questions === before.questions &&
+      vm.branch === before.branch && vm.figure === before.figure && vm.decision === before.decision &&
+      vm.questions === before.questions &&
       vm.playing === before.playing && violatedRange(vm)?.[1] === violatedRange(before)?.[1] &&
       earlierStepsEnd(vm) === earlierStepsEnd(before) && hidesCounts(vm) === hidesCounts(before) &&
       vm.pickVotes === before.pickVotes &&
@@ -507,7 +517,8 @@ class LogMatrix {
       marksConflicts: !this.#columns.asked && !isAhead(id),
     }));
     const { inRows, below } = placeNotes(
-      rows.flatMap(notesOf).filter(({ look }) => look === "plain" || !hasTrace),
+      // Beside a decision, a note would read as its reason.
+      rows.flatMap(notesOf).filter(({ look }) => vm.decision ? look === "belief" : look === "plain" || !hasTrace),
       ({ text, server }) => this.#window.fitsAfter(text, lastIndex(state.servers[server])),
     );
     setHidden(this.#notes, below.length === 0);
@@ -519,8 +530,9 @@ class LogMatrix {
       if (place !== row.node) this.#matrix.insertBefore(row.node, place);
       row.update(rows[order], inRows.find(({ server }) => server === id));
       this.#voters.drawMarks(row.voters, id);
-      const ranges = pointedEntries(vm.targets ?? [], id, this.#columns.leader);
+      const ranges = pointedEntries(pointedTargets(vm), id, this.#columns.leader);
       drawPointed(row.node, ranges, this.#columns.base, lastIndex(state.servers[id]));
+      drawSent(row.node, pointedEntries([vm.decision?.sent ?? ""], id, null)[0], this.#columns.base);
     });
     setAttribute(this.#matrix, "aria-activedescendant", active ? `cell-${active.server}-${active.index}` : null);
     this.#shown = { position: vm.position, branch: vm.branch };

@@ -1,6 +1,7 @@
 // The frames around the entries that a lesson points at. A place that a log has not filled yet has a dotted frame, so that it
 // does not look like an entry.
 
+import { t } from "../../words/translate.js";
 import { el, setProperty } from "../../page/elements.js";
 import { targetsOf } from "../figure/contents.js";
 import { pointedEntries } from "../pointing.js";
@@ -9,15 +10,21 @@ import { heldEntry, lastIndex, shortText } from "./model.js";
 import { lastRemoved } from "./removed.js";
 
 /**
- * Return the first and the last index that the notes of a figure point at, or null if they point at no entry.
+ * Return the first and the last index that the notes of a figure or a decision point at, or null if there is none.
  * @param {import("../../types/view.js").ViewModel} vm
  * @returns {[number, number]|null}
  */
 export function notedRange(vm) {
-  const { figure, state } = vm;
-  const targets = figure?.notes.flatMap((note) => note.targets) ?? [];
+  const { figure, decision, state } = vm;
+  const targets = (decision?.labels ?? figure?.notes ?? []).flatMap((note) => note.targets);
   const indices = Object.keys(state?.servers ?? {}).flatMap((id) => pointedEntries(targets, id, null)).flat();
-  if (targets.some((target) => target.endsWith("removed")) && lastRemoved(vm) > 0) indices.push(lastRemoved(vm));
+  const compacted = targets.find((target) => target.endsWith(".snapshot"))?.split(".")[0];
+  if (compacted && state?.servers[compacted]) indices.push(state.servers[compacted].log.snapshot.index);
+  // At the edge of the panel, a frame would be cut off.
+  if (decision && indices.length > 0) indices.push(Math.max(1, Math.min(...indices) - 1));
+  if (!decision && targets.some((target) => target.endsWith("removed")) && lastRemoved(vm) > 0) {
+    indices.push(lastRemoved(vm));
+  }
   return indices.length > 0 ? [Math.min(...indices), Math.max(...indices)] : null;
 }
 
@@ -105,4 +112,21 @@ export function drawPointed(row, ranges, base, end) {
     frame.classList.toggle("from-snapshot", first <= base);
     row.append(frame);
   }
+}
+
+/**
+ * Shade the entries that a decision's request has carried.
+ * @param {HTMLElement} row
+ * @param {[first: number, last: number]|undefined} range
+ * @param {number} base the index before the first column
+ */
+export function drawSent(row, range, base) {
+  const shown = row.querySelector(".sent");
+  if (!range || range[1] <= base) return void shown?.remove();
+  const band = shown instanceof HTMLElement
+    ? shown
+    : el("span", { class: "sent", "aria-hidden": "true" }, el("i", {}, t("sent")));
+  setProperty(band, "--a", String(Math.max(0, range[0] - base - 1)));
+  setProperty(band, "--b", String(range[1] - base));
+  if (!shown) row.append(band);
 }

@@ -1,5 +1,6 @@
 // The row below the logs that shows a log as it was before it last lost entries, so that a figure can compare the two.
 
+import { pointedTargets } from "../../state/decision.js";
 import { classes, html, mount, render } from "../../page/html.js";
 import { termClass } from "../../page/term_hues.js";
 import { t } from "../../words/translate.js";
@@ -34,7 +35,7 @@ function* removals({ steps, position, stateAt }) {
  * @param {ViewModel} vm
  */
 function lastRemoval(vm) {
-  const found = vm.targets?.map((target) => TARGET.exec(target)).find(Boolean);
+  const found = pointedTargets(vm).map((target) => TARGET.exec(target)).find(Boolean);
   const all = found ? [...removals(vm)] : [];
   const last = all.find(({ id }) => (found?.[1] ?? id) === id);
   if (!last) return null;

@@ -358,6 +358,7 @@ export class Servers {
       `${vm.targets} ${subjects} ${JSON.stringify(wrongServers(vm))} ${ringedServers(vm)}`,
     );
     now.push(state.clients, activeClients(state, state.time_us).length, vm.actedAt, vm.figure, vm.hidesValues);
+    now.push(vm.decision);
     const same = now.every((one, i) => one === this.#shown[i]);
     this.#shown = now;
     const tick = Math.floor(TICKS_PER_TIMEOUT * vm.time_us / state.settings.election_timeout[0]);

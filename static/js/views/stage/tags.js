@@ -296,6 +296,7 @@ function voteLines(id, server, vm) {
   const refusal = ids.length > 0 && t("refused {who}", { who: enumeration(ids) });
   // Once a server follows the candidate that it refused, their logs change and the reason no longer holds.
   const isOverruled = !vm.figure && ids.includes(server.leader_id ?? "");
+  const hasReason = refusal && reason && !who && !isOverruled && !hidesCounts(vm) && !vm.decision;
   return [
     ...line(
       "count",
@@ -303,7 +304,7 @@ function voteLines(id, server, vm) {
       t("voted {who}", { who: who ?? "" }),
     ),
     ...line("fault", refusal),
-    ...line("fault", refusal && !hidesCounts(vm) && !who && reason && !isOverruled && t("({reason})", { reason })),
+    ...line("fault", hasReason && t("({reason})", { reason })),
   ];
 }
 

@@ -16,7 +16,7 @@ const isChosen = ({ stepping, selection, position, cause }) =>
  * @param {ViewModel} vm
  */
 export function mayDrawDecision(vm) {
-  if (vm.playing || vm.rate > 0 || !vm.step || vm.viewpoint || vm.isDiagnosing) return false;
+  if (vm.playing || vm.rate || !vm.step || vm.viewpoint || vm.isDiagnosing) return false;
   // Labels could answer a question, or use Raft's words before a lesson has introduced them.
   if (vm.held || vm.awaitsAnswer || vm.verbs || vm.inAssignment?.vote || vm.shown?.has("terms") === false) return false;
   if (!vm.lesson) return true;

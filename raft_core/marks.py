@@ -1,5 +1,6 @@
 """The values that a clause has compared, in a form that the lab can point at."""
 
+from dataclasses import dataclass
 from typing import Literal, NamedTuple, TypeAlias
 
 from raft_core.ids import ServerId
@@ -25,7 +26,8 @@ MarkKind: TypeAlias = Literal[
 """An "index" is a place in a log that a message or a read names. A "copy" and a "reply" are what a leader counts."""
 
 
-class MarkedValue(NamedTuple):
+@dataclass(slots=True, frozen=True)
+class MarkedValue:
     """One value of a server, with its place in that server's log if it has one.
 
     If it `is_sent`, the clause read it from a message, and the server may have changed since.

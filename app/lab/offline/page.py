@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import zlib
-from base64 import b64encode
+from base64 import b64encode, b85encode
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from hashlib import sha256
@@ -163,7 +163,7 @@ class SavedFile:
 def offline_page(session: EmbeddedSession, origin: PageOrigin, files: Sequence[SavedFile]) -> str:
     """Return the HTML of an offline page."""
     script = offline_script(data_folder("static") / "js", session.words, has_lesson=session.has_lesson)
-    modules = _packed([INDENTATION.sub("", script).encode()])
+    modules = _packed_code(INDENTATION.sub("", script).encode())
     recording = _packed(recording_lines(session, origin, files))
     values = {"title": session.title, "has_lesson": session.has_lesson, "modules": modules, "recording": recording}
     return standalone_page("offline/run.html", session.words, recording, **values)
@@ -187,7 +187,7 @@ def standalone_page(template: str, words: Words, content: str, **values: object)
         icon=b64encode((static / "icon.svg").read_bytes()).decode(),
         script=lambda name: INDENTATION.sub("", COMMENT_LINE.sub("", _text(static / "js" / f"{name}.js"))),
         style=style,
-        packed_styles=lambda names: _packed([orjson.dumps({name: style(name) for name in names})]),
+        packed_styles=lambda names: _packed_code(orjson.dumps({name: style(name) for name in names})),
         **values,
     )
 
@@ -261,6 +261,14 @@ def _packed(lines: Iterable[bytes]) -> str:
     for line in lines:
         parts += [packer.compress(b"\n" if parts else b""), packer.compress(line)]
     return b64encode(b"".join([*parts, packer.flush()])).decode()
+
+
+def _packed_code(code: bytes) -> str:
+    """Compress a script or style sheets with gzip and encode them as Base85, which is 6% shorter than Base64.
+
+    A dot replaces the digit "<", so the text can't open or close a tag. A recording stays in Base64, which graders read.
+    """
+    return b85encode(zlib.compress(code, COMPRESSION_LEVEL, AS_GZIP)).replace(b"<", b".").decode()
 
 
 def _without_layout(css: str) -> str:

@@ -5,17 +5,17 @@ from __future__ import annotations
 import gzip
 import json
 import re
-from base64 import b64decode
+from base64 import b64decode, b85decode
 from typing import Any
 
 Line = dict[str, Any]
 
 
 def unpacked(page: str, name: str) -> bytes:
-    """Decompress one of the page's two embedded payloads."""
-    found = re.search(rf'<script type="text/plain" id="{name}">([A-Za-z0-9+/=]*)</script>', page)
+    """Decompress one of the page's embedded payloads."""
+    found = re.search(rf'<script type="text/plain" id="{name}">([^<]*)</script>', page)
     assert found is not None, f"the page has no part {name}"
-    return gzip.decompress(b64decode(found[1]))
+    return gzip.decompress(b64decode(found[1]) if name == "recording" else b85decode(found[1].replace(".", "<")))
 
 
 def lines_of(page: str) -> list[Line]:

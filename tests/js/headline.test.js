@@ -131,6 +131,16 @@ Deno.test("a retry is announced when a leader takes it", () => {
   assert.equal(news([WINS, events[0]]).position, 1);
 });
 
+Deno.test("a retry that finds no leader is announced while there is one", () => {
+  const saysWhen = (/** @type {string} */ verdict) => {
+    const waiting = { clients: { c1: { operation: { server: "S1" } } }, status: { availability: { verdict } } };
+    const stateAt = () => ({ ...cluster({ S2: LEADER }), ...waiting });
+    return news([WINS, { kind: "ClientRetried", client: "c1", server: "S3" }], undefined, { stateAt }).says;
+  };
+  assert.equal(saysWhen("commits"), "The client got no answer from S1 and tries S3.");
+  assert.equal(saysWhen("elects"), "S2 won the election for term 2.");
+});
+
 Deno.test("the repeated elections of a candidate do not drown what the leader does", () => {
   /**
    * @param {number} term

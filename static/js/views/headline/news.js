@@ -231,7 +231,12 @@ function describe({ step, followsFailure }, event, run) {
       // A client that finds no leader asks again and again. That is news only once a leader takes the request.
       const appended = step.events.find((one) => one.kind === "EntriesAppended");
       const entry = appended && commandsIn(state, appended.server, appended.first_index, appended.last_index).at(-1);
-      if (!entry) return null;
+      if (!entry) {
+        // While a leader could have answered, the timeouts are the only explanation of the wait.
+        const asked = previous?.clients[event.client]?.operation?.server;
+        const isDetour = !run.lesson && asked && id && state?.status?.availability?.verdict === "commits";
+        return isDetour ? t("The client got no answer from {id} and tries {other}.", { id: asked, other: id }) : null;
+      }
       return t("The client retries and sends {command} to {id}.", {
         command: nameEntry(entry),
         id: appended.server,

@@ -61,6 +61,8 @@ class Links:
             name = SERVER_NAMES[action.server]
             cut = {link for link in permutations({*names, name}, 2) if name in link}
         elif isinstance(action, Partition):
+            if action.clients:
+                raise ClusterError("A real cluster's clients reach every server. Name only servers in a partition.")
             side = {SERVER_NAMES[server]: group for group in action.groups for server in group}
             for one, other in permutations(side, 2):
                 (healed if side[one] == side[other] else cut).add((one, other))

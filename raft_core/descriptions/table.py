@@ -42,6 +42,13 @@ def _vote_counted(event: happened.VoteCounted) -> Text:
     return Events.has_own_vote if event.voter == event.server else Events.got_vote
 
 
+def _client_moved(event: happened.ClientMoved) -> Text:
+    if not event.unreached:
+        return Events.client_unplaced
+    return Events.client_placed if event.reached else Events.client_alone
+
+
+_CLIENT_LOSS: Final = by("what", {"request": Events.request_lost, "reply": Events.reply_lost})
 COMMITS: Final = Text("commits {range}")
 COMMIT_IS: Final = Text("commit is {new}")
 
@@ -167,6 +174,8 @@ TABLE: Final[dict[type[Any], Telling]] = {
     happened.LinkCut: Telling(Events.link_cut),
     happened.LinkHealed: Telling(Events.link_healed),
     happened.LinkChanged: Telling(Events.link_changed),
+    happened.ClientMoved: Telling(_client_moved),
+    happened.ClientMessageLost: Telling(_CLIENT_LOSS, line=_CLIENT_LOSS),
     happened.ClientCompleted: Telling(
         by("outcome", {"ok": Events.answered, "refused": Events.refused, "timeout": Events.gave_up}),
         line=by(

@@ -45,6 +45,11 @@ class Events(Texts):
 
     asked = Text("{client} asked to {request}.")
     asked_again = Text("{client} tried again, this time with {server}.")
+    client_placed = Text("{client} can reach only {reached}.")
+    client_alone = Text("{client} can't reach any server.")
+    client_unplaced = Text("{client} can reach every server again.")
+    request_lost = Text("{client}'s request to {server} was lost because of the partition.")
+    reply_lost = Text("{server}'s reply to {client} was lost because of the partition.")
     redirected = Text("{server} redirected {client} to {leader}.")
     knows_no_leader = Text("{server} didn't accept {client}'s request or name a leader.")
     answered = Text("{client} got its answer from {server}.")

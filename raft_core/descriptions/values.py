@@ -54,6 +54,7 @@ FOUND: Final[dict[str, Callable[[Any], Value]]] = {
         Configuration(tuple(event.voters), tuple(event.outgoing_voters), tuple(event.learners)).words
     ),
     "request": lambda event: describe_request(parse_words(event.words)),
+    "reached": lambda event: server_names(event.reached),
     "delay": lambda event: told_duration(event.by_us),
     "reason": lambda event: event.reason,
     "plain_members": _plain_members,

@@ -11,6 +11,8 @@ from typing import TypeAlias
 from raft_core.event.environment import (
     ClientCompleted,
     ClientInvoked,
+    ClientMessageLost,
+    ClientMoved,
     ClientRedirected,
     ClientRetried,
     ClockChanged,
@@ -72,6 +74,8 @@ __all__ = [
     "CandidateIgnored",
     "ClientCompleted",
     "ClientInvoked",
+    "ClientMessageLost",
+    "ClientMoved",
     "ClientRedirected",
     "ClientRetried",
     "ClockChanged",
@@ -163,6 +167,8 @@ Event: TypeAlias = (
     | ClientInvoked
     | ClientRedirected
     | ClientRetried
+    | ClientMoved
+    | ClientMessageLost
     | ClientCompleted
     | ServerCrashed
     | ServerRestarted

@@ -94,6 +94,26 @@ class ClientRetried:
 
 
 @dataclass(slots=True, eq=False)
+class ClientMoved:
+    """A client was put on one side of a partition. It is on none if no server is `unreached`."""
+
+    interesting: ClassVar[bool] = True
+    client: str
+    reached: list[ServerId]
+    unreached: list[ServerId]
+
+
+@dataclass(slots=True, eq=False)
+class ClientMessageLost:
+    """A client's request or a server's reply could not cross a partition. `what` is "request" or "reply"."""
+
+    interesting: ClassVar[bool] = True
+    client: str
+    server: ServerId
+    what: str
+
+
+@dataclass(slots=True, eq=False)
 class ClientCompleted:
     """A client's operation ended. `outcome` is "ok", "refused" or "timeout" (result unknown)."""
 

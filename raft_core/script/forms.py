@@ -11,7 +11,7 @@ from raft_core.script.arguments import Arguments
 from raft_core.script.error import ScriptError, shown, unknown_word
 from raft_core.script.settings import SETTABLE, setting_text, settings_of
 from raft_core.script.texts import Expected, Problems, WordKinds
-from raft_core.script.words import Word
+from raft_core.script.words import END, Word
 from raft_core.sim.intervention import (
     ChangeClock,
     ChangeDisk,
@@ -116,19 +116,29 @@ def _heal(words: Arguments) -> Intervention:
 def _partition(words: Arguments) -> Intervention:
     groups: list[list[ServerId]] = [[]]
     seen: set[ServerId] = set()
-    while words.peek() is not None or len(groups) < 2 or not groups[-1]:
+    clients: dict[str, int] = {}
+    is_empty = True
+    while words.peek() is not None or len(groups) < 2 or is_empty:
         word = words.take(Expected.partition())
-        if word.raw == "|":
-            if not groups[-1]:
+        was_empty, is_empty = is_empty, word.raw == "|"
+        if is_empty:
+            if was_empty:
                 raise ScriptError(word.place, shown("|"), read.SERVER)
             groups.append([])
+            continue
+        if word.text.startswith("c"):
+            if read.client(word) in clients:
+                raise ScriptError(word.place, shown(word.raw), Expected.every_client_once())
+            clients[word.text] = len(groups) - 1
             continue
         server = read.server(word)
         if server in seen:
             raise ScriptError(word.place, shown(word.raw), Expected.every_server_once())
         seen.add(server)
         groups[-1].append(server)
-    return Partition(tuple(tuple(sorted(group)) for group in groups))
+    if not seen:
+        raise ScriptError(words.end, END, Expected.partition())
+    return Partition(tuple(tuple(sorted(group)) for group in groups), tuple(sorted(clients.items())))
 
 
 def _link(words: Arguments) -> Intervention:

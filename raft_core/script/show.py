@@ -22,6 +22,7 @@ def show_cluster(world: World) -> list[str]:
         for target in ids
         if source != target and world.network.is_cut(source, target)
     ]
+    cut += [f"{name}-{SERVER_NAMES[server]}" for name, client in world.clients.items() for server in client.unreached]
     lines += [f"cut: {', '.join(cut)}"] if cut else []
     for flight in world.flights():
         message = flight.message

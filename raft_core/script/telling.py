@@ -192,6 +192,7 @@ BRIEF: Final = frozenset(
         happened.EntriesTruncated,
         happened.CommitAdvanced,
         happened.ClientRetried,
+        happened.ClientMessageLost,
         happened.ClientCompleted,
         happened.PreVoteStarted,
         happened.CandidateIgnored,

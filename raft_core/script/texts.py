@@ -46,6 +46,7 @@ class Expected(Texts):
     fenced_value = Text("a token and a value, such as 7:west")
     partition = Text("the servers on each side, separated by |, such as S1 S2 | S3 S4 S5")
     every_server_once = Text("every server once")
+    every_client_once = Text("every client once")
     link_option = Text("latency=, loss= or duplicate=")
     voters = Text("the servers that should vote, such as S1 S2 S4")
     first_line = Text("cluster S1 S2 S3, the first line of every script")

@@ -14,6 +14,7 @@ class Operation:
     `outcome` is "pending", "ok", "refused" (not executed) or "timeout" (unknown). `asked` lists the servers tried since
     the last backoff. `attempt` numbers the requests, so that stale timers can be ignored. For a read, `newest` is the
     highest applied index and the key's value there when the read began, and `is_stale` marks an outdated result.
+    `lost` is "request" or "reply" if a partition has dropped that part of the latest attempt.
     """
 
     __slots__ = (
@@ -25,6 +26,7 @@ class Operation:
         "index",
         "invoked_at_us",
         "is_stale",
+        "lost",
         "newest",
         "outcome",
         "read",
@@ -52,6 +54,7 @@ class Operation:
         self.asked: tuple[ServerId, ...] = ()
         self.newest: tuple[int, Result] = (0, None)
         self.is_stale = False
+        self.lost = ""
 
     def copy(self) -> "Operation":
         twin = Operation(self.command, self.read, self.to, self.invoked_at_us)
@@ -67,13 +70,17 @@ class Operation:
         twin.asked = self.asked
         twin.newest = self.newest
         twin.is_stale = self.is_stale
+        twin.lost = self.lost
         return twin
 
 
 class Client:
-    """A client with at most one pending operation, a cached leader and a list of recent operations."""
+    """A client with at most one pending operation, a cached leader and a list of recent operations.
 
-    __slots__ = ("leader", "name", "number", "operation", "recent", "retry", "serial_number", "timeout_us")
+    `unreached` has the servers on the other sides of a partition, in order.
+    """
+
+    __slots__ = ("leader", "name", "number", "operation", "recent", "retry", "serial_number", "timeout_us", "unreached")
 
     def __init__(self, name: str, retry: bool, timeout_us: int) -> None:
         self.name = name
@@ -85,6 +92,7 @@ class Client:
         self.leader: ServerId = NOBODY
         self.operation: Operation | None = None
         self.recent: tuple[Operation, ...] = ()
+        self.unreached: tuple[ServerId, ...] = ()
 
     def copy(self) -> "Client":
         twin = Client.__new__(Client)
@@ -96,6 +104,7 @@ class Client:
         twin.leader = self.leader
         twin.operation = self.operation.copy() if self.operation is not None else None
         twin.recent = self.recent
+        twin.unreached = self.unreached
         return twin
 
     @property

@@ -1,6 +1,9 @@
-"""Communication between clients and servers. Requests and responses take no simulated time and are never lost."""
+"""Communication between clients and servers.
 
-from raft_core.event import ClientCompleted, ClientInvoked, ClientRedirected, ClientRetried
+Requests and responses take no simulated time. They are lost only if a partition separates the client from the server.
+"""
+
+from raft_core.event import ClientCompleted, ClientInvoked, ClientMessageLost, ClientRedirected, ClientRetried
 from raft_core.ids import NOBODY, ServerId
 from raft_core.machine import Result
 from raft_core.protocol.clients import on_command, on_local_read
@@ -16,13 +19,13 @@ PAUSE_DIVISOR = 10
 
 
 def invoke(world: World, client: Client, operation: Operation) -> None:
-    """Send an operation to its fixed target, or else to the cached leader, or else to the first server that is up."""
+    """Send an operation to its fixed target, or else to the cached leader, or else to the first server it finds."""
     client.operation = operation
     command = operation.command
     if command.op == "get":
         operation.newest = newest_committed(world, command.key)
     world.events.append(ClientInvoked(client.name, command.serial_number, command.words))
-    target = operation.to or client.leader or _first_up(world)
+    target = operation.to or client.leader or _first_up(world, client)
     if target == NOBODY:
         _pause(world, client, operation)
     else:
@@ -58,12 +61,17 @@ def deliver_answers(world: World) -> None:
         for answer in answers:
             client = world.own_client(answer.client_id)
             operation = client.pending
-            if operation is not None and operation.command.serial_number == answer.serial_number:
+            if operation is None or operation.command.serial_number != answer.serial_number:
+                continue
+            if answer.server in client.unreached:
+                _lose(world, client, operation, answer.server, "reply")
+            else:
                 _receive(world, client, operation, answer)
 
 
 def _receive(world: World, client: Client, operation: Operation, answer: ClientReply) -> None:
     if answer.outcome == "ok":
+        operation.lost = ""
         client.leader = client.leader if operation.read == "local" else answer.server
         operation.index = answer.index
         # An external program does not say which index its answer reflects.
@@ -101,8 +109,16 @@ def _ask(world: World, client: Client, operation: Operation, target: ServerId) -
     operation.asked = (*operation.asked, target)
     _wait(world, client, operation, client.timeout_us)
     server = world.servers[target]
-    if server is not None and server.up:
+    if target in client.unreached:
+        _lose(world, client, operation, target, "request")
+    elif server is not None and server.up:
         deliver_request(world, server, client.name)
+
+
+def _lose(world: World, client: Client, operation: Operation, server: ServerId, what: str) -> None:
+    world.events.append(ClientMessageLost(client.name, server, what))
+    if server == operation.server:
+        operation.lost = what
 
 
 def deliver_request(world: World, server: Server, name: str) -> None:
@@ -130,6 +146,7 @@ def _pause(world: World, client: Client, operation: Operation) -> None:
 
 def _wait(world: World, client: Client, operation: Operation, duration_us: int) -> None:
     operation.attempt += 1
+    operation.lost = ""
     operation.attempt_at_position = world.position
     timer = (client.name, operation.command.serial_number, operation.attempt)
     world.schedule(world.time_us + duration_us, CLIENT, client.number, timer)
@@ -146,11 +163,15 @@ def _next_target(world: World, operation: Operation, hint: ServerId) -> ServerId
     return NOBODY
 
 
-def _first_up(world: World) -> ServerId:
+def _first_up(world: World, client: Client) -> ServerId:
+    """Return the first server that is up, preferring those on the client's side."""
+    first = NOBODY
     for server in world.members():
-        if server.up:
+        if server.up and server.id not in client.unreached:
             return server.id
-    return NOBODY
+        if server.up and first == NOBODY:
+            first = server.id
+    return first
 
 
 def _complete(

@@ -235,19 +235,22 @@ def _percent(hundredths: int) -> int | float:
 def client_document(client: Client) -> Document:
     """Serialize a client: its last operation, its presumed leader, and its earlier operations."""
     operation = client.operation
-    return {
+    document: Document = {
         "last": operation.outcome if operation is not None else "none",
         "value": operation.result if operation is not None else None,
         "operation": operation_document(operation) if operation is not None else None,
         "leader": name_or_none(client.leader),
         "recent": [operation_document(recent) for recent in client.recent],
     }
+    if client.unreached:
+        document["unreached"] = [SERVER_NAMES[server] for server in client.unreached]
+    return document
 
 
 def operation_document(operation: Operation) -> Document:
     """Serialize a client operation, with its result if it has finished."""
     command = operation.command
-    return {
+    document: Document = {
         "serial": command.serial_number,
         "op": command.op,
         "key": command.key,
@@ -265,6 +268,9 @@ def operation_document(operation: Operation) -> Document:
         "retries": operation.retries,
         "stale": operation.is_stale,
     }
+    if operation.lost:
+        document["lost"] = operation.lost
+    return document
 
 
 def violation_document(finding: Finding) -> Document:

@@ -15,7 +15,7 @@ _Field: TypeAlias = tuple[str, str, Callable[[Any], object] | None]
 """An event's field, its key in the document, and the function that converts its numbers to names."""
 
 _SERVER_FIELDS: Final = frozenset({"server", "candidate", "voter", "leader", "follower", "target"})
-_SERVER_LISTS: Final = frozenset({"votes", "voters", "outgoing_voters", "learners"})
+_SERVER_LISTS: Final = frozenset({"votes", "voters", "outgoing_voters", "learners", "reached", "unreached"})
 _RENAMED: Final = {"source": "from", "target": "to"}
 
 

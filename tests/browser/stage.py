@@ -51,6 +51,10 @@ class Stage:
         """Locate a link such as "S1-S2"."""
         return self.root.locator(f'[data-link="{name}"] > .hit')
 
+    def thing(self, name: str) -> Locator:
+        """Locate a server, or the chip of a client such as "c1"."""
+        return self.root.locator(f'[data-chip="{name}"]') if name.startswith("c") else self.lab.server(name)
+
     def side(self, *servers: str) -> Locator:
         """Locate the caption of the side of a partition that has exactly these servers."""
         return self.root.locator(f'[data-region="{",".join(servers)}"] .region-label')
@@ -127,9 +131,9 @@ class Stage:
             self.page.mouse.up()
 
     def hold(self, server: str, to: Point | str) -> None:
-        """Drag a server to a place or onto another server, without releasing it."""
+        """Drag a server or a client to a place or onto a server, without releasing it."""
         self.wait_until_at_rest()
-        (x, y), end = centre(self.lab.server(server)), centre(self.lab.server(to)) if isinstance(to, str) else to
+        (x, y), end = centre(self.thing(server)), centre(self.lab.server(to)) if isinstance(to, str) else to
         self.put_down((x, y))
         for part in (0.3, 0.7, 1):
             at = x + (end[0] - x) * part, y + (end[1] - y) * part

@@ -16,9 +16,10 @@ from raft_core.script.telling import OF_THE_WORLD
 
 SILENT = {happened.RoleChanged, happened.MessageSent, happened.MessageDelivered, happened.WriteStarted}
 """The events without a sentence. Another event explains a role change, and a sent message is described by its cause."""
-LISTS = ("votes", "voters", "outgoing_voters", "learners", "repeated")
+LISTS = ("votes", "voters", "outgoing_voters", "learners", "repeated", "reached", "unreached")
 KINDS = {
     (happened.ClientCompleted, "outcome"): ("ok", "refused", "timeout"),
+    (happened.ClientMessageLost, "what"): ("request", "reply"),
     (happened.ReadServed, "how"): ("index", "lease", "follower", "local"),
     (happened.DiskStopped, "how"): ("hang", "full"),
     (happened.MessageDropped, "reason"): ("loss", "cut", "down", "dropped"),

@@ -1,8 +1,9 @@
 // Geometry of the stage: nothing overlaps at any size, and dragging a server has the effect that its place suggests.
 
 import assert from "node:assert/strict";
-import { withLinksAfter } from "../../static/js/raft/partitions.js";
+import { clientMoveScript, moveScript, withLinksAfter } from "../../static/js/raft/partitions.js";
 import { arrange } from "../../static/js/views/stage/arranged.js";
+import { placeOnSide } from "../../static/js/views/stage/chip_places.js";
 import { dropAt } from "../../static/js/views/stage/drag.js";
 import { frameOf, placeEdgeCaption, placeMainCaption } from "../../static/js/views/stage/frames.js";
 import { boxAround, centroid, distance, overlaps, shifted, touches } from "../../static/js/views/stage/geometry.js";
@@ -254,6 +255,38 @@ function drop(faults, id, place) {
   const ring = ringLayout(names(5), groupsOf(state), stage(960, 785));
   return dropAt(id, place(ring), state, ring).script;
 }
+
+Deno.test("moving a client or a server keeps the other clients' sides and the cuts within a side", () => {
+  const state = withLinksAfter(initialState(), "heal; partition S1 S2 | S3 S4 S5; cut S3>S4");
+  state.clients = /** @type {any} */ ({ c1: { unreached: ["S3", "S4", "S5"] }, c3: { unreached: names(5) } });
+  assert.equal(clientMoveScript(state, "c2", ["S3", "S4", "S5"]), "partition S3 S4 S5 c2 | S1 S2 c1 | c3; cut S3>S4");
+  assert.equal(clientMoveScript(state, "c1", null), "partition S3 S4 S5 | S1 S2 | c3; cut S3>S4");
+  assert.equal(moveScript(state, "S1", ["S3", "S4", "S5"]), "partition S1 S3 S4 S5 | S2 c1 | c3; cut S3>S4");
+});
+
+Deno.test("a client's chip is on its side, and covers no server", () => {
+  for (const [width, height] of [[390, 300], [800, 420], [960, 785]]) {
+    for (const sizes of [[2, 1], [3, 2], [4, 1], [2, 2, 1], [3, 3, 3]]) {
+      const ids = names(sizes.reduce((sum, size) => sum + size));
+      const left = [...ids];
+      const sides = sizes.map((size) => left.splice(0, size));
+      const ring = ringLayout(ids, sides, stage(width, height));
+      const outlines = new Map(
+        sides.filter((side) => !isMainSide(side, sides)).flatMap((side) => {
+          const { outline } = frameOf(side.map((id) => spotOf(ring, id)), ring);
+          return side.map((id) => /** @type {const} */ ([id, outline]));
+        }),
+      );
+      const texts = ids.map((id) => shifted(spotOf(ring, id).tag, spotOf(ring, id)));
+      for (const side of sides) {
+        const chip = placeOnSide({ width: 44, height: 24 }, side, { ring, outlines, texts, controls: ring.obstacles });
+        const where = `${side} of ${sizes} at ${width}`;
+        assert.ok(ids.every((id) => !touches(chip, spotOf(ring, id), ring.body)), where);
+        for (const [id, outline] of outlines) assert.equal(overlaps(chip, outline), side.includes(id), where);
+      }
+    }
+  }
+});
 
 Deno.test("a server is cut off only when it is dropped clearly outside its side", () => {
   const above = (/** @type {number} */ by) => (/** @type {Ring} */ ring) => ({

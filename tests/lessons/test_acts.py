@@ -110,6 +110,7 @@ def test_play_must_come_last_and_rewind_must_be_alone(text: str, says: str) -> N
         ("crash {leader}", "crash {boss}", "found 'boss'"),
         ("crash {leader}", "cluster S1", "found 'cluster S1'"),
         ("crash {leader}", "run 2s", "found 'run 2s'"),
+        ("crash {leader}", "partition S1 c1 | S2", "clients reach every server"),
         ("until leaders = 1", "until leaders = ", "found the end"),
     ],
 )

@@ -53,6 +53,11 @@ def test_goal_reports_how_many_parts_hold(tmp_path: Path) -> None:
     assert goal(room, "candidate")["partial"] == "1 of 2"
 
 
+def test_no_goal_is_met_once_a_client_has_been_on_a_side(room: Room) -> None:
+    room.do("partition S1 c1 | S2 S3", "heal", "timeout S3")
+    assert not goal(room, "candidate")["met"]
+
+
 def test_a_goal_stays_met(room: Room) -> None:
     room.do("timeout S3", "crash S3")
     assert goal(room, "candidate")["met_at_position"] == 1

@@ -42,3 +42,8 @@ def test_links_are_described_as_a_script_spells_them():
 def test_an_unknown_server_is_refused(line):
     with pytest.raises(ClusterError, match="There is no S6"):
         after(line)
+
+
+def test_a_client_cannot_be_on_a_side():
+    with pytest.raises(ClusterError, match="clients reach every server"):
+        after("partition S1 c1 | S2")

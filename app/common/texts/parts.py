@@ -10,6 +10,7 @@ class Parts(Texts):
     lines = Text("{first}\n{rest}")
     syntax_error = Text("syntax error")
     system_error = Text("system error {code}")
+    no_client_sides = Text("in a lesson, clients reach every server. Use the sandbox to put a client on one side")
     preview_only = Text("this run is only a preview. Keep it to act on it, or close it to return to your own run")
     edge_only = Text("{directive} lets time pass, which is possible only at the live edge")
     forked = Text("You changed what happens after {seconds} s. This new run is branch {name}, and the old run is kept.")

@@ -21,6 +21,7 @@ _REFINED: Final[dict[str, dict[str, Any]]] = {
     "MessageDropped": {"reason": Literal["loss", "cut", "down", "dropped"]},
     "ClientRedirected": {"leader": ServerName | None},
     "ClientRetried": {"server": ServerName | None},
+    "ClientMessageLost": {"what": Literal["request", "reply"]},
     "ClientCompleted": {
         "outcome": Literal["ok", "refused", "timeout"],
         "result": str | bool | None,

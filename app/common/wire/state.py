@@ -328,7 +328,10 @@ class Message(MessageRef):
 
 
 class Operation(Document):
-    """One operation of a client, with its outcome if it has ended. A `stale` read returned a replaced value."""
+    """One operation of a client, with its outcome if it has ended. A `stale` read returned a replaced value.
+
+    `lost` is the part of the latest attempt that a partition has dropped.
+    """
 
     serial: int
     op: Literal["put", "append", "delete", "cas", "fence", "get"]
@@ -346,16 +349,18 @@ class Operation(Document):
     redirects: int
     retries: int
     stale: bool
+    lost: Literal["request", "reply"] = OPTIONAL
 
 
 class Client(Document):
-    """A client and its last operations, newest first."""
+    """A client and its last operations, newest first. A partition separates it from the `unreached` servers."""
 
     last: Literal["ok", "refused", "pending", "timeout", "none"]
     value: str | bool | None
     operation: Operation | None
     leader: ServerName | None
     recent: list[Operation]
+    unreached: list[ServerName] = OPTIONAL
 
 
 class Violation(Document):

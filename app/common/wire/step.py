@@ -180,6 +180,7 @@ class StatusChange(Document):
     sides: list[Side] = OPTIONAL
     unreached: dict[ServerName, list[ServerName]] = OPTIONAL
     lost_entries: dict[ServerName, LostEntries] = OPTIONAL
+    cut_off_clients: list[str] = OPTIONAL
 
 
 class Rest(Document):

@@ -76,7 +76,7 @@ from app.learning.lessons.designing import WHO
 from app.learning.lessons.lab_moves import LAB_MOVES
 from raft_core.script import ScriptError, parse_directive
 from raft_core.script.directive import Action, Query, Watch
-from raft_core.sim.intervention import Intervention, Refusal
+from raft_core.sim.intervention import Intervention, Partition, Refusal
 from raft_core.sim.timeline import Branch
 
 MAX_GESTURE_LINES: Final = 40
@@ -206,6 +206,8 @@ async def intervene(room: Room, viewer: Viewer, frame: Intervene) -> ServerFrame
         return await _ask(room, viewer, frame, action)
     if frame.preview:
         return refused_frame(frame.request, action, Refusal("preview", Parts.preview_only()), viewer.words)
+    if room.guide is not None and isinstance(action, Partition) and action.clients:
+        return refused_frame(frame.request, action, Refusal("lesson", Parts.no_client_sides()), viewer.words)
     async with room.writing():
         room.check_steps()
         if not isinstance(action, Intervention):

@@ -72,7 +72,8 @@ WITHOUT_ROOM: Final = {
     "views/stage/arranged.js": """
         export const partitionKey = String; export const arrange = null; export const seatArranged = null;
     """,
-    "views/stage/drag.js": "export const dropAt = null;",
+    "views/stage/drag.js": "export const dropAt = null; export const dropClientAt = null;",
+    "input/client_menu.js": "export const clientMenu = () => null;",
     "views/timing/link.js": "export const timingLink = null;",
     "views/palette.js": "export const createPalette = () => ({ open() {}, update() {} });",
 }
@@ -266,7 +267,7 @@ def _packed(lines: Iterable[bytes]) -> str:
 def _packed_code(code: bytes) -> str:
     """Compress a script or style sheets with gzip and encode them as Base85, which is 6% shorter than Base64.
 
-    A dot replaces the digit "<", so the text can't open or close a tag. A recording stays in Base64, which graders read.
+    A dot replaces the digit "<", so the text can't open or close a tag. Recordings are in Base64, as graders expect.
     """
     return b85encode(zlib.compress(code, COMPRESSION_LEVEL, AS_GZIP)).replace(b"<", b".").decode()
 

@@ -50,7 +50,7 @@ class Timers(Texts):
 
 FAULTS: Final = (
     *(happened.LinkCut, happened.LinkHealed, happened.LinkChanged, happened.SettingChanged),
-    *(happened.DiskChanged, happened.DiskWiped, happened.ServerRestarted),
+    *(happened.DiskChanged, happened.DiskWiped, happened.ServerRestarted, happened.ClientMoved),
 )
 """The events about which their action says more."""
 

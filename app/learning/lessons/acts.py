@@ -18,7 +18,7 @@ from app.learning.lessons.error import LessonError, Place, ScriptError, shown, w
 from app.learning.lessons.lab_moves import LAB_MOVES
 from raft_core.ids import SERVER_NAMES
 from raft_core.script import View, parse_directive
-from raft_core.sim.intervention import Intervention
+from raft_core.sim.intervention import Intervention, Partition
 from raft_core.units import parse_duration
 
 SERVER_STATES: Final = {
@@ -110,8 +110,12 @@ def check_act(text: str, place: Place, scope: Scope) -> StepAction:
         examples = examples_of(act.text, scope)
         for line in act.lines:
             script = _lead_as_timeout(filled(line, examples))
-            if not LAB_MOVES.fullmatch(script) and not isinstance(parse_directive(script), Intervention):
+            if LAB_MOVES.fullmatch(script):
+                continue
+            if not isinstance(action := parse_directive(script), Intervention):
                 raise LessonError(Place("", 1, 1), shown(line), LEGAL)
+            if isinstance(action, Partition) and action.clients:
+                raise LessonError(Place("", 1, 1), shown(line), "only servers: a lesson's clients reach every server")
         if act.until:
             predicate(act.until, examples)
     except ScriptError as error:

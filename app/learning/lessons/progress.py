@@ -32,7 +32,8 @@ from app.learning.lessons.marks import PRESENTER, BranchMarks, Changes, GoalMark
 from app.learning.lessons.model import Goal, Scenario
 from app.learning.lessons.questions.base import START, Question
 from raft_core.script import View
-from raft_core.sim.step import Step
+from raft_core.sim.client_sides import list_placed
+from raft_core.sim.step import BY_INTERVENTION, Step
 from raft_core.trace.record import NOTHING_SKIPPED, Skipped
 
 __all__ = ["Answer", "AnswerRefused", "Answers", "GoalMark", "Progress"]
@@ -158,7 +159,11 @@ class Progress:
         """Update the progress at position 0, after a step, or after a refused action of `who` at the same position."""
         changes = Changes()
         self._position, self._is_own_refusal = position, who not in (None, PRESENTER)
-        if self.is_over:
+        # Goals assume that a client reaches every server. The lab refuses anything else, but a trace may contain it.
+        if step and step.cause.kind == BY_INTERVENTION and list_placed(view.world):
+            self._change().is_void = True
+            self._note(position)
+        if self.is_over or self._marks.is_void:
             return changes
         moment = RunPoint(view, position, time_us, step)
         before, first = self._marks, self._marks.step

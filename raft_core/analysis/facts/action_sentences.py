@@ -5,6 +5,7 @@ An action that has an event of its own, such as a crash, gets that event's sente
 
 from collections import Counter
 from collections.abc import Iterable
+from dataclasses import replace
 from functools import reduce
 from typing import Final
 
@@ -15,12 +16,13 @@ from raft_core.configuration import ADD_LEARNER, ADD_VOTER, PROMOTE, RECONFIGURE
 from raft_core.descriptions.steps import main_event
 from raft_core.descriptions.table import tell
 from raft_core.descriptions.values import message_name
-from raft_core.event import ClientInvoked, LinkCut, LinkHealed, SettingChanged, SnapshotTaken
+from raft_core.event import ClientInvoked, ClientMoved, LinkCut, LinkHealed, SettingChanged, SnapshotTaken
 from raft_core.ids import ServerId, server_name, server_names
 from raft_core.machine import describe_request, parse_words
 from raft_core.phrase import Phrase, Text, Texts, listed, translatable
 from raft_core.settings import SETTINGS
 from raft_core.sim import intervention as done
+from raft_core.sim.client_sides import list_placed
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch, Timeline
 from raft_core.sim.world import World
@@ -139,11 +141,14 @@ def describe_action(timeline: Timeline, branch: Branch, action: RunAction, befor
         case done.Restart(server=server) if before.server(server).wiped and not after.server(server).node.current_term:
             return Interventions.restarted_empty(server_name(server))
     if action.kind in ("cut", "repair"):
-        return _describe_sides(before, after) or _describe_link_action(steps, after)
+        says, moves = _describe_sides(before, after) or _describe_link_action(steps, after), _describe_moves(steps)
+        if moves and before.network == after.network:
+            return _join(moves)
+        return says if says.key == Links.all_healed.key and not list_placed(after) else _join([says, *moves])
     if action.kind == "change" and len(steps) > 1:
         return _join([describe_line(steps[0]), describe_links(steps[1:])])
-    if action.kind == "delivery" and (effect := main_event(steps[0].events)) and (says := tell(effect)):
-        return _join([describe_line(steps[0]), says])
+    if action.kind == "delivery" and (effect := main_event(steps[0].events)) and (told := tell(effect)):
+        return _join([describe_line(steps[0]), told])
     return describe_line(steps[0])
 
 
@@ -181,7 +186,8 @@ def describe_line(step: Step) -> Phrase:
         case done.Isolate() if step.events:
             return Links.isolated(server_name(line.server))
         case done.Partition() | done.CutLink() | done.HealLink():
-            return describe_links([step])
+            is_only_clients = step.events and all(isinstance(each, ClientMoved) for each in step.events)
+            return _join(_describe_moves([step])) if is_only_clients else describe_links([step])
     if step.cause.flight is not None:
         message = step.cause.flight.message
         source, target = server_name(message.source), server_name(message.target)
@@ -245,6 +251,16 @@ def _describe_side(side: list[ServerId], *, was_away: bool) -> Phrase:
     if len(side) > 1:
         return Links.cut_off(server_names(side))
     return (Links.alone if was_away else Links.isolated)(server_name(side[0]))
+
+
+def _describe_moves(steps: list[Step]) -> list[Phrase]:
+    """Say which servers the moved clients can reach, in one sentence for each side."""
+    last = {each.client: each for step in steps for each in step.events if isinstance(each, ClientMoved)}
+    sides: dict[tuple[ServerId, ...], list[ClientMoved]] = {}
+    for move in last.values():
+        sides.setdefault(tuple(move.unreached), []).append(move)
+    moves = [replace(side[0], client=listed([each.client for each in side])) for side in sides.values()]
+    return [says for says in map(tell, moves) if says]
 
 
 def _describe_link_action(steps: list[Step], after: World) -> Phrase:

@@ -124,7 +124,7 @@ def _may_follow(earlier: Recorded, record: Recorded) -> bool:
     if isinstance(line, Partition):
         return isinstance(before, (Isolate, Partition))
     if isinstance(line, CutLink):
-        return isinstance(before, (CutLink, done.ChangeMembership))
+        return isinstance(before, (CutLink, Partition, done.ChangeMembership))
     return isinstance(line, HealLink) and isinstance(before, (CutLink, HealLink))
 
 
@@ -136,6 +136,10 @@ def _continues(timeline: Timeline, branch: Branch, earlier: Sequence[Recorded], 
         return isinstance(first, Isolate) and _find_side(earlier[-1], first.server) < _find_side(record, first.server)
     if not isinstance(line, (CutLink, HealLink)):
         return True
+    if partitions := [each.position for each in earlier if isinstance(each.intervention, Partition)]:
+        # A partition that moves a client also heals the links within each side, so those are cut again.
+        before, after = (timeline.world(branch, at).network for at in (partitions[-1] - 1, partitions[-1]))
+        return isinstance(line, CutLink) and all(before.is_cut(*each) > after.is_cut(*each) for each in line.directions)
     if isinstance(first, done.ChangeMembership):
         # A new server has links to all others, which are cut so that it joins one side of a partition.
         is_named = isinstance(line, CutLink) and line.target in first.change.servers

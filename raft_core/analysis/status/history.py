@@ -16,7 +16,7 @@ from raft_core.analysis.status.connections import Connectivity
 from raft_core.analysis.status.entries import judge_entries
 from raft_core.analysis.status.harms import list_harms
 from raft_core.analysis.status.model import Status, WrongAnswer, names_of
-from raft_core.analysis.status.sides import judge_sides, list_unreached
+from raft_core.analysis.status.sides import judge_sides, list_cut_off_clients, list_unreached
 from raft_core.analysis.status.trouble import ATTEMPTS, Attempts, find_unaware
 from raft_core.check import Checks, Finding
 from raft_core.ids import ServerId, server_number
@@ -160,6 +160,8 @@ class StatusHistory:
         sides = judge_sides(world, links, removed) if has_cuts else []
         unreached = list_unreached(world, links, removed) if has_cuts else {}
         status = Status(availability, leaders, names_of(removed), trouble, [], [], [], links.working, sides, unreached)
+        if cut_off := list_cut_off_clients(world, availability):
+            status = replace(status, cut_off_clients=cut_off)
         self._choose_triggers(world, status)
         return status
 

@@ -160,7 +160,8 @@ class Status:
     all that has gone wrong so far, the most important first.
 
     `working` are the servers that run and can store entries. `sides` is empty without a partition. `unreached` has the
-    voters to which a leader or candidate without a quorum has no link in both directions.
+    voters to which a leader or candidate without a quorum has no link in both directions. `cut_off_clients` can't
+    reach the leader at which writes commit.
 
     An imported log has no `availability` or `trouble`, because it does not show which servers are down or cut off.
     """
@@ -176,6 +177,7 @@ class Status:
     sides: list[Side] = field(default_factory=list)
     unreached: dict[str, list[str]] = field(default_factory=dict)
     lost_entries: dict[str, LostEntries] = field(default_factory=dict)
+    cut_off_clients: list[str] = field(default_factory=list)
 
 
 def names_of(servers: Iterable[ServerId]) -> list[str]:

@@ -4,11 +4,12 @@ from collections.abc import Collection
 
 from raft_core.analysis.facts.reach import count, counted_voters, find_informed, leaders_of
 from raft_core.analysis.status.connections import Connectivity
-from raft_core.analysis.status.model import Side, SideCount, names_of
-from raft_core.ids import ServerId
+from raft_core.analysis.status.model import Availability, Side, SideCount, names_of
+from raft_core.ids import ServerId, server_number
 from raft_core.node import Node
 from raft_core.quorum import majority
 from raft_core.role import FOLLOWER, LEADER
+from raft_core.sim.client_sides import list_placed
 from raft_core.sim.world import World
 
 
@@ -40,6 +41,13 @@ def list_unreached(world: World, links: Connectivity, removed: Collection[Server
             if unreached := [each for each in voters if is_cut(node.id, each) or is_cut(each, node.id)]:
                 found[node.name] = names_of(unreached)
     return found
+
+
+def list_cut_off_clients(world: World, availability: Availability | None) -> list[str]:
+    """Return the clients that can't reach the leader, if that has a quorum."""
+    if availability is None or not availability.has_quorum:
+        return []
+    return [each.name for each in list_placed(world) if server_number(availability.informed) in each.unreached]
 
 
 def _voters_of(node: Node) -> tuple[frozenset[ServerId], ...]:

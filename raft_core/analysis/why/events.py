@@ -11,7 +11,7 @@ from raft_core.analysis.why.entries import explain_deletion, explain_rejection, 
 from raft_core.analysis.why.faults import explain_loss
 from raft_core.analysis.why.history import History, leads
 from raft_core.analysis.why.model import WhyAnswer
-from raft_core.analysis.why.requests import explain_end, explain_redirect, explain_retry
+from raft_core.analysis.why.requests import explain_client_loss, explain_end, explain_redirect, explain_retry
 from raft_core.analysis.why.snapshots import explain_compaction, explain_installation
 from raft_core.analysis.why.texts import Answers, Questions
 from raft_core.analysis.why.votes import (
@@ -39,6 +39,7 @@ SUBJECTS: Final[tuple[type[Event], ...]] = (
     happened.CommitAdvanced,
     happened.ClientCompleted,
     happened.ClientRedirected,
+    happened.ClientMessageLost,
     happened.SnapshotTaken,
     happened.MessageDropped,
 )
@@ -96,13 +97,20 @@ def _explain_event(history: History, event: Event) -> WhyAnswer | None:
             if leads(history.world(position), server, node.current_term):
                 return explain_commit(history, server, node.log, index)
             return explain_catching_up(history, event)
+        case happened.MessageDropped(message=message):
+            question = Questions.lost(source=server_name(message.source), target=server_name(message.target))
+            return WhyAnswer(question, tell(event) or Answers.unknown(), explain_loss(history, event, position))
+    return _explain_client_event(history, event)
+
+
+def _explain_client_event(history: History, event: Event) -> WhyAnswer | None:
+    match event:
         case happened.ClientCompleted():
             return explain_end(history, event)
         case happened.ClientRetried():
             return explain_retry(history, event)
         case happened.ClientRedirected():
             return explain_redirect(history, event)
-        case happened.MessageDropped(message=message):
-            question = Questions.lost(source=server_name(message.source), target=server_name(message.target))
-            return WhyAnswer(question, tell(event) or Answers.unknown(), explain_loss(history, event, position))
+        case happened.ClientMessageLost():
+            return explain_client_loss(history, event)
     return None

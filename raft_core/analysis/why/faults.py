@@ -112,6 +112,15 @@ def find_cut(history: History, source: ServerId, target: ServerId, position: int
     return [cut]
 
 
+def find_client_cut(history: History, client: str, server: ServerId) -> CausalMoment:
+    """Return the latest action that cut a client off from a server."""
+
+    def is_cut(world: World) -> bool:
+        return client in world.clients and server in world.clients[client].unreached
+
+    return action_at(history, history.find_action((*CUTS, ChangeMembership), is_cut, history.position))
+
+
 def find_return(history: History, server: ServerId, leader: ServerId, first: int) -> list[CausalMoment]:
     """Return the latest action after a position that let a server hear from a leader again, if there is one."""
     starts = [each.position for each in history.records if each.intervention in (Restart(server), Resume(server))]

@@ -10,15 +10,16 @@ from raft_core.analysis.facts.events import find_event
 from raft_core.analysis.why.commits import explain_commit, explain_uncommitted, find_commit
 from raft_core.analysis.why.elections import find_transfer, trace_end
 from raft_core.analysis.why.entries import find_entry, name_entry, trace_append, trace_overtaking, trace_unsafe
+from raft_core.analysis.why.faults import find_client_cut
 from raft_core.analysis.why.history import History, leads
 from raft_core.analysis.why.model import CausalMoment, WhyAnswer
 from raft_core.analysis.why.moments import moment_at
 from raft_core.analysis.why.texts import Answers, Moments, Questions, Waits, join_sentences
 from raft_core.analysis.why.wait_answer import explain_wait, find_invocation, find_origin, trace_leadership, trace_wait
-from raft_core.analysis.why.waits import find_wait, find_wait_at
+from raft_core.analysis.why.waits import SEPARATIONS, find_wait, find_wait_at
 from raft_core.descriptions.table import tell
 from raft_core.descriptions.texts import Events
-from raft_core.event import ClientCompleted, ClientInvoked, ClientRedirected, ClientRetried
+from raft_core.event import ClientCompleted, ClientInvoked, ClientMessageLost, ClientRedirected, ClientRetried
 from raft_core.ids import NOBODY, ServerId, server_name
 from raft_core.machine import name_request
 from raft_core.phrase import Phrase
@@ -118,11 +119,20 @@ def explain_retry(history: History, event: ClientRetried) -> WhyAnswer | None:
     return WhyAnswer(question, says, [*moments, retried], operation)
 
 
+def explain_client_loss(history: History, event: ClientMessageLost) -> WhyAnswer:
+    """Explain why a request or its reply was lost in the last step."""
+    client, name = event.client, server_name(event.server)
+    source, target = (client, name) if event.what == "request" else (name, client)
+    says, cut = tell(event) or Answers.unknown(), find_client_cut(history, client, event.server)
+    moments = [cut, moment_at(history, history.position, says, event.server)]
+    return WhyAnswer(Questions.lost(source=source, target=target), says, moments)
+
+
 def _explain_attempt(history: History, operation: Operation, server: ServerId) -> tuple[Phrase, list[CausalMoment]]:
     """Return why a server had not answered a request that has timed out in the last step."""
-    if end := _trace_lost_leadership(history, operation, history.position):
-        return Answers.leader_ended_first(server_name(server)), end
     wait = find_wait_at(history.world(history.position), operation.command, server)
+    if wait.kind not in SEPARATIONS and (end := _trace_lost_leadership(history, operation, history.position)):
+        return Answers.leader_ended_first(server_name(server)), end
     return explain_wait(history, operation, wait)
 
 

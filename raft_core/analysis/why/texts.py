@@ -227,6 +227,7 @@ class Waits(Texts):
 
     backoff = Text("No server accepted the request when {client} last asked, so it pauses before it tries again.")
     blocked = Text("{server} is waiting for its disk and does nothing else meanwhile.")
+    cut_off = Text("{client} can't reach {server}, so it won't get a reply.")
     forgotten = Text("{server} is running, but it doesn't have the request, so it won't answer.")
     commit = Text("{leader} has counted copies on {share}, but it hasn't committed the entry.")
     own_entry = Text(

@@ -5,6 +5,7 @@ from raft_core.analysis.facts.reach import count, counted_voters, has_connected_
 from raft_core.analysis.why.counts import describe_share
 from raft_core.analysis.why.elections import find_transfer, trace_end, trace_variant, trace_victory
 from raft_core.analysis.why.faults import (
+    find_client_cut,
     find_delays,
     find_missing_majority,
     find_obstacles,
@@ -20,7 +21,8 @@ from raft_core.analysis.why.model import CausalMoment
 from raft_core.analysis.why.moments import action_at, moment_at, victory_of
 from raft_core.analysis.why.servers import explain_stall
 from raft_core.analysis.why.texts import Answers, Moments, Waits, join_sentences
-from raft_core.analysis.why.waits import Wait
+from raft_core.analysis.why.waits import SEPARATIONS, Wait
+from raft_core.descriptions.texts import Events
 from raft_core.ids import NOBODY, server_name, server_names
 from raft_core.phrase import Phrase
 from raft_core.sim.client import Operation
@@ -32,7 +34,7 @@ def explain_wait(history: History, operation: Operation, wait: Wait) -> tuple[Ph
     world, name = history.world(history.position), operation.command.client_id
     says, moments = describe_wait(world, wait, name), trace_wait(history, operation, wait)
     client = world.clients[name]
-    is_lost = wait.kind in ("down", "paused", "forgotten") or wait.obstacle == "unreachable"
+    is_lost = wait.kind in ("down", "paused", "forgotten", *SEPARATIONS) or wait.obstacle == "unreachable"
     if is_lost and operation.to == NOBODY and client.retry:
         if has_connected_majority(world):
             says = Answers.client_waits(reason=says, client=name, time=format_time(client.timeout_us))
@@ -56,6 +58,9 @@ def _describe_condition(world: World, wait: Wait, client: str) -> Phrase:
     name = server_name(wait.server)
     if wait.kind in ("no_leader", "backoff"):
         return Answers.no_leader_found(client) if wait.kind == "no_leader" else Waits.backoff(client)
+    if wait.kind in SEPARATIONS:
+        texts = {"request_lost": Events.request_lost, "reply_lost": Events.reply_lost, "cut_off": Waits.cut_off}
+        return texts[wait.kind](client=client, server=name)
     if wait.kind == "transfer":
         return Answers.hands_over(leader=name, target=server_names(wait.others))
     if wait.kind == "apply":
@@ -117,6 +122,8 @@ def trace_wait(history: History, operation: Operation, wait: Wait) -> list[Causa
             return trace_leadership(history, operation)
         case "transfer":
             return [find_transfer(history, position, server, *wait.others)]
+        case "request_lost" | "reply_lost" | "cut_off":
+            return [find_client_cut(history, operation.command.client_id, server)]
         case "down" | "paused":
             return find_stop(history, server, position)
         case "blocked":

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
-from typing import Literal, TypeAlias
+from typing import Final, Literal, TypeAlias
 
 from raft_core.analysis.facts.reach import count, counted_voters, leaders_of, reaches_quorum
 from raft_core.ids import NOBODY, ServerId
@@ -20,6 +20,10 @@ WaitKind: TypeAlias = Literal[
     "no_leader",
     "transfer",
     "backoff",
+    # A partition separates the client from the server, or has done so.
+    "request_lost",
+    "reply_lost",
+    "cut_off",
     # The server does not work on the request.
     "down",
     "paused",
@@ -34,6 +38,7 @@ WaitKind: TypeAlias = Literal[
     "read_index",
     "apply",
 ]
+SEPARATIONS: Final = ("request_lost", "reply_lost", "cut_off")
 Obstacle: TypeAlias = Literal["", "unreachable", "wiped", "held", "in_flight", "disk", "silence"]
 
 
@@ -60,7 +65,8 @@ def find_wait(world: World, operation: Operation) -> Wait:
     The newest leader keeps a request and can still answer it after the client has gone on to another server.
     """
     leader = next(iter(leaders_of(world)), None)
-    if leader and operation.to == NOBODY:
+    unreached = world.clients[operation.command.client_id].unreached
+    if leader and operation.to == NOBODY and leader.id not in unreached:
         if _holds(leader.node, operation.command):
             return find_wait_at(world, operation.command, leader.id)
         if _would_hold_read(world, leader, operation):
@@ -77,6 +83,8 @@ def find_wait(world: World, operation: Operation) -> Wait:
 
 def find_wait_at(world: World, command: Command, server: ServerId) -> Wait:
     """Return why one server has not answered a request that it was sent."""
+    if separation := _find_separation(world, command, server):
+        return Wait(separation, server)
     found = world.servers[server]
     if found is None or not found.up:
         return Wait("down", server)
@@ -98,6 +106,17 @@ def find_wait_at(world: World, command: Command, server: ServerId) -> Wait:
             wait = _find_stop(world, leader, command) or _wait_for_read(world, leader.node, role, read)
             return replace(wait, follower=server)
     return _with_obstacle(world, Wait("read_index", server), node)
+
+
+def _find_separation(world: World, command: Command, server: ServerId) -> WaitKind | None:
+    """Return how a partition keeps a server's answer from the client, if it does."""
+    client = world.clients[command.client_id]
+    operation, is_cut_off = client.operation, server in client.unreached
+    lost = operation.lost if operation and operation.server == server else ""
+    # After a heal, the server can still answer an earlier attempt.
+    if lost and (is_cut_off or not _holds(world.server(server).node, command)):
+        return "request_lost" if lost == "request" else "reply_lost"
+    return "cut_off" if is_cut_off else None
 
 
 def _is_same(one: Command, other: Command) -> bool:

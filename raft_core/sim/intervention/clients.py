@@ -42,8 +42,8 @@ class InvokeClient(Intervention):
         if client is not None and client.pending is not None:
             words = client.pending.command.words
             return Refusal("operation_pending", Refused.operation_pending(client=self.client, operation=words), "8")
-        if client is None and len(world.clients) >= MAX_CLIENTS:
-            return Refusal("too_many_clients", Refused.too_many_clients(MAX_CLIENTS))
+        if client is None and (refusal := too_many_clients(world, [self.client])) is not None:
+            return refusal
         if self.read == "lease" and not world.settings.leader_stickiness:
             says = Refused.leases_need_stickiness()
             return Refusal("no_stickiness", says, "diss. 6.4.1")
@@ -56,6 +56,14 @@ class InvokeClient(Intervention):
         client.serial_number += 1
         command = Command(self.op, self.key, self.value, self.expected, self.client, client.serial_number)
         invoke(world, client, Operation(command, self.read, self.to, world.time_us))
+
+
+def too_many_clients(world: World, names: list[str]) -> Refusal | None:
+    """Return a refusal if there is no room for those of some clients that are new."""
+    new = [name for name in names if name not in world.clients]
+    if new and len(world.clients) + len(new) > MAX_CLIENTS:
+        return Refusal("too_many_clients", Refused.too_many_clients(len(world.clients)))
+    return None
 
 
 def add_client(world: World, name: str, retry: bool = True, timeout_us: int | None = None) -> None:

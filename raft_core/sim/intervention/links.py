@@ -4,7 +4,9 @@ from dataclasses import dataclass
 
 from raft_core.event import LinkChanged, LinkCut, LinkHealed, MessageDropped
 from raft_core.ids import SERVER_NAMES, ServerId
+from raft_core.sim.client_sides import join_sides, leave_side, list_placed, move_client
 from raft_core.sim.intervention.base import Intervention, Refusal, missing_server
+from raft_core.sim.intervention.clients import add_client, too_many_clients
 from raft_core.sim.network import Link
 from raft_core.sim.server import Flight
 from raft_core.sim.world import MESSAGE, World
@@ -56,11 +58,13 @@ class HealLink(_OnLink):
     def carry_out(self, world: World) -> None:
         for source, target in self.directions:
             heal(world, source, target)
+        join_sides(world, self.source)
+        join_sides(world, self.target)
 
 
 @dataclass(slots=True, frozen=True)
 class HealEverything(Intervention):
-    """Restore every link."""
+    """Restore every link, including those of clients."""
 
     @property
     def directive(self) -> str:
@@ -72,23 +76,31 @@ class HealEverything(Intervention):
     def carry_out(self, world: World) -> None:
         for source, target in world.network.changed:
             heal(world, source, target)
+        for client in list_placed(world):
+            move_client(world, client.name, ())
 
 
 @dataclass(slots=True, frozen=True)
 class Partition(Intervention):
     """Cut the links between the groups in both directions, and heal the links within each group.
 
-    The links of a server that is in no group are unchanged.
+    The links of a server that is in no group are unchanged. `clients` has a client's name and the index of its group,
+    for each client that is cut off from the other groups. All other clients reach every server.
     """
 
     groups: tuple[tuple[ServerId, ...], ...]
+    clients: tuple[tuple[str, int], ...] = ()
 
     @property
     def directive(self) -> str:
-        return "partition " + " | ".join(" ".join(SERVER_NAMES[server] for server in group) for group in self.groups)
+        sides = [[SERVER_NAMES[server] for server in group] for group in self.groups]
+        for name, number in self.clients:
+            sides[number].append(name)
+        return "partition " + " | ".join([" ".join(side) for side in sides])
 
     def refusal(self, world: World) -> Refusal | None:
-        return missing_server(world, *[server for group in self.groups for server in group])
+        missing = missing_server(world, *[server for group in self.groups for server in group])
+        return missing or too_many_clients(world, [name for name, _ in self.clients])
 
     def carry_out(self, world: World) -> None:
         side = {server: number for number, group in enumerate(self.groups) for server in group}
@@ -99,6 +111,14 @@ class Partition(Intervention):
                 elif world.network.is_cut(source, target):
                     world.network = world.network.healing(source, target)
                     world.events.append(LinkHealed(source, target))
+        named = dict(self.clients)
+        for client in list_placed(world):
+            if client.name not in named:
+                move_client(world, client.name, ())
+        for name, own in self.clients:
+            if name not in world.clients:
+                add_client(world, name)
+            move_client(world, name, [server for server in side if side[server] != own])
 
 
 @dataclass(slots=True, frozen=True)
@@ -118,6 +138,7 @@ class Isolate(Intervention):
         for source, target in _directions(world):
             if self.server in (source, target):
                 cut(world, source, target)
+        leave_side(world, self.server)
 
 
 @dataclass(slots=True, frozen=True)

@@ -14,6 +14,7 @@ from raft_core.protocol.membership import on_change, on_force
 from raft_core.protocol.snapshots import knows_members, take_snapshot
 from raft_core.role import LEADER, NEVER
 from raft_core.rules.handover import Target
+from raft_core.sim.client_sides import follow_leader
 from raft_core.sim.intervention.base import Intervention, Refusal, missing_server, not_running, unsupported_input
 from raft_core.sim.intervention.texts import Refused
 from raft_core.sim.server import Server
@@ -162,6 +163,7 @@ class ChangeMembership(_AskedOfLeader):
         for server in self.change.servers:
             if world.servers[server] is None:
                 create(world, server)
+                follow_leader(world, server, asked)
         before = world.server(asked).node.configuration
         removed = [server for server in before.members if server not in self.change.applied_to(before).members]
         _plan_shutdowns(world, removed if self.shuts_down else [])

@@ -306,6 +306,8 @@
 
 /**
  * One operation of a client, with its outcome if it has ended. A `stale` read returned a replaced value.
+ *
+ * `lost` is the part of the latest attempt that a partition has dropped.
  * @typedef {object} Operation
  * @property {number} serial
  * @property {"put"|"append"|"delete"|"cas"|"fence"|"get"} op
@@ -323,16 +325,18 @@
  * @property {number} redirects
  * @property {number} retries
  * @property {boolean} stale
+ * @property {"request"|"reply"} [lost]
  */
 
 /**
- * A client and its last operations, newest first.
+ * A client and its last operations, newest first. A partition separates it from the `unreached` servers.
  * @typedef {object} Client
  * @property {"ok"|"refused"|"pending"|"timeout"|"none"} last
  * @property {string|boolean|null} value
  * @property {Operation|null} operation
  * @property {string|null} leader
  * @property {Operation[]} recent
+ * @property {string[]} [unreached]
  */
 
 /**
@@ -488,6 +492,8 @@
  *   {kind: "ClientInvoked", client: string, serial: number, words: string} |
  *   {kind: "ClientRedirected", client: string, server: string, leader: string|null} |
  *   {kind: "ClientRetried", client: string, server: string|null} |
+ *   {kind: "ClientMoved", client: string, reached: string[], unreached: string[]} |
+ *   {kind: "ClientMessageLost", client: string, server: string, what: "request"|"reply"} |
  *   {kind: "ClientCompleted", client: string, outcome: "ok"|"refused"|"timeout", result: string|boolean|null, server?: string|null} |
  *   {kind: "ServerCrashed", server: string, lost_entries: number} |
  *   {kind: "ServerRestarted", server: string} |
@@ -607,6 +613,7 @@
  * @property {Side[]} [sides]
  * @property {{[key: string]: string[]}} [unreached]
  * @property {{[key: string]: LostEntries}} [lost_entries]
+ * @property {string[]} [cut_off_clients]
  */
 
 /**
@@ -769,7 +776,8 @@
  * all that has gone wrong so far, the most important first.
  *
  * `working` are the servers that run and can store entries. `sides` is empty without a partition. `unreached` has the
- * voters to which a leader or candidate without a quorum has no link in both directions.
+ * voters to which a leader or candidate without a quorum has no link in both directions. `cut_off_clients` can't
+ * reach the leader at which writes commit.
  *
  * An imported log has no `availability` or `trouble`, because it does not show which servers are down or cut off.
  * @typedef {object} Status
@@ -784,6 +792,7 @@
  * @property {Side[]} sides
  * @property {{[key: string]: string[]}} unreached
  * @property {{[key: string]: LostEntries}} lost_entries
+ * @property {string[]} cut_off_clients
  */
 
 export {};

@@ -3,6 +3,7 @@
 
 /** @import { Action, MenuTarget, Request, Selection, ViewModel } from "../types/view.js" */
 
+import { clientMenu } from "./client_menu.js";
 import { isOffered } from "./gestures.js";
 import { linkMenu, messageMenu, regionMenu } from "./network_menus.js";
 import { serverMenu } from "./server_menu.js";
@@ -119,6 +120,7 @@ function fullMenu(selection, vm) {
   if (selection.kind === "server") return serverMenu(selection.id, vm, vm.state);
   if (selection.kind === "link") return linkMenu(selection.id, vm, vm.state);
   if (selection.kind === "message") return messageMenu(selection.id, vm.state, Boolean(vm.recorded));
+  if (selection.kind === "client") return clientMenu(selection.id, vm, vm.state);
   if (selection.kind === "region") return regionMenu(selection.id, vm.state);
   return null;
 }

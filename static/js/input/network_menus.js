@@ -5,7 +5,9 @@
 /** @import { Item, Menu } from "./menus.js" */
 /** @import { Pair } from "../raft/links.js" */
 
+import { placedClients } from "../raft/client_sides.js";
 import { groupsOf, pairsOf } from "../raft/links.js";
+import { partitionLine } from "../raft/partitions.js";
 import { clauses, enumeration } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
 import { formatDuration } from "../words/numbers.js";
@@ -196,7 +198,7 @@ export function regionMenu(id, state) {
       icon: "heal",
       says: t("Merge with {servers}", { servers: named(other) }),
       key: "",
-      script: `partition ${groups.map((group) => [...group].sort().join(" ")).join(" | ")}`,
+      script: partitionLine(groups, placedClients(state)),
     };
   });
   return {

@@ -23,10 +23,13 @@ export const isWaiting = (state, client) => state.clients[client]?.last === "pen
  * @param {State} state
  * @param {string} chosen
  * @param {string[]} [busy] the clients whose requests the state does not show yet
+ * @param {string} [to] a server that the client must reach
  */
-export function freeClient(state, chosen, busy = []) {
+export function freeClient(state, chosen, busy = [], to = "") {
   const spare = Array.from({ length: MAX_CLIENTS }, (_, at) => `c${at + 1}`);
-  return [chosen, ...clientNames(state), ...spare].find((id) => !isWaiting(state, id) && !busy.includes(id)) ?? chosen;
+  const isFree = (/** @type {string} */ id) =>
+    !isWaiting(state, id) && !busy.includes(id) && !state.clients[id]?.unreached?.includes(to);
+  return [chosen, ...clientNames(state), ...spare].find(isFree) ?? chosen;
 }
 
 /**
@@ -83,9 +86,10 @@ export class UnseenRequests {
    * @param {string} chosen
    * @param {string} key
    * @param {boolean} isWrite
+   * @param {string} [to] the server that is asked
    */
-  add(state, chosen, key, isWrite) {
-    const client = freeClient(state, chosen, this.#sent.map((one) => one.client));
+  add(state, chosen, key, isWrite, to) {
+    const client = freeClient(state, chosen, this.#sent.map((one) => one.client), to);
     const request = { client, key, value: isWrite ? this.value(state, key) : 0, serial: serialOf(state, client) };
     this.#sent.push(request);
     const cancel = () => void (this.#sent = this.#sent.filter((one) => one !== request));

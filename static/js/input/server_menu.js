@@ -87,7 +87,7 @@ function timerItems(id, server) {
 function requestItems(id, vm, state) {
   if (!offersRequests(vm)) return [];
   const why = state.servers[id].up ? undefined : t("{id} is down", { id });
-  const [client, value] = [freeClient(state, vm.client), nextValue(state, vm.requestKey)];
+  const [client, value] = [freeClient(state, vm.client, [], id), nextValue(state, vm.requestKey)];
   /** @param {Request} request */
   const sends = (request) => ({
     request,

@@ -30,14 +30,16 @@ export function sentenceOf(event, values) {
 }
 
 /**
- * Return the value that names a state's only client, which has no name on screen.
+ * Return the value that names a state's only client, which has no name on screen unless it is on a side.
  * @param {unknown} client
  * @param {State|null} [state]
  * @returns {Record<string, string>}
  */
 function soleClient(client, state) {
   const clients = state ? foregroundClients(state) : [];
-  return clients.length === 1 && clients[0][0] === client ? { client: say("requests.sole_client", {}) } : {};
+  return clients.length === 1 && clients[0][0] === client && !clients[0][1].unreached
+    ? { client: say("requests.sole_client", {}) }
+    : {};
 }
 
 /**
@@ -68,6 +70,7 @@ const FAULTS = new Set([
   "LinkCut",
   "LinkHealed",
   "LinkChanged",
+  "ClientMoved",
   "SettingChanged",
   "DiskChanged",
   "DiskWiped",
@@ -123,6 +126,7 @@ export function describeTraffic(event, step, state, previous) {
 const WEIGHT = [
   "LinkCut",
   "LinkHealed",
+  "ClientMoved",
   "BecameLeader",
   "SteppedDown",
   "ElectionStarted",

@@ -98,8 +98,9 @@ function isRedirected({ server, redirects, retries }, { servers }) {
  * @param {State} state
  */
 export function describeWait(operation, state) {
-  const { server: id } = operation;
+  const { server: id, lost } = operation;
   if (!id) return t("looking for the leader");
+  if (lost) return lost === "request" ? t("request to {id} lost", { id }) : t("reply from {id} lost", { id });
   return isRedirected(operation, state) ? t("redirected to {id}", { id }) : t("waiting for {id}", { id });
 }
 

@@ -1,7 +1,8 @@
-// The sides of a partition: their quorums, the script that moves a server to another, and the links that a script leaves.
+// The sides of a partition: their quorums, the scripts that move a server or client, and the links that a script leaves.
 
 /** @import { State } from "../generated/state.js" */
 
+import { placedClients, sideWith } from "./client_sides.js";
 import { groupsOf, pairsOf } from "./links.js";
 import { informedOf, leaderToAsk } from "./members.js";
 import { quorumsOf } from "./quorum.js";
@@ -30,6 +31,45 @@ export const reachOf = (state, id) => [
 ];
 
 /**
+ * Return the line that splits the network into some sides. Each client stays with most of the servers that it reaches.
+ * @param {string[][]} sides
+ * @param {Map<string, string[]>} clients
+ */
+export function partitionLine(sides, clients) {
+  const on = (/** @type {string[]|undefined} */ side) =>
+    [...clients].flatMap(([id, reached]) => sideWith(reached, sides) === side ? [id] : []);
+  const groups = [...sides.map((side) => [...side.toSorted(), ...on(side)]), on(undefined)];
+  return `partition ${groups.filter(({ length }) => length > 0).map((group) => group.join(" ")).join(" | ")}`;
+}
+
+/**
+ * Return a partition's line, followed by those that restore the cuts within its sides, which it heals.
+ * @param {State} state
+ * @param {string[][]} sides
+ * @param {Map<string, string[]>} clients
+ * @param {string} [moved] a server whose links are healed
+ */
+function keepingCuts(state, sides, clients, moved) {
+  const cuts = state.links.filter(({ from, to, up }) =>
+    !up && from !== moved && to !== moved && sides.some((side) => side.includes(from) && side.includes(to))
+  );
+  return [partitionLine(sides, clients), ...cuts.map(({ from, to }) => `cut ${from}>${to}`)].join("; ");
+}
+
+/**
+ * Return the script that moves a client to a side, or that lets it reach every server if `side` is null.
+ * @param {State} state
+ * @param {string} id
+ * @param {string[]|null} side
+ */
+export function clientMoveScript(state, id, side) {
+  const clients = placedClients(state);
+  if (side) clients.set(id, side);
+  else clients.delete(id);
+  return keepingCuts(state, groupsOf(state), clients);
+}
+
+/**
  * Return the script that moves a server to another side, or that cuts it off if `side` is null. Links between other
  * servers keep their faults, which takes several lines if a single `heal` or `partition` would repair them.
  * @param {State} state
@@ -47,8 +87,13 @@ export function moveScript(state, id, side) {
   const own = pairs.filter(({ a, b }) => a === id || b === id);
   const faults = pairs.filter((pair) => !own.includes(pair) && isInside(pair)).map(({ look }) => look);
   if (sides.length === 1 && faults.every((look) => look === "up")) return "heal";
-  if (sides.length > 1 && faults.every((look) => look !== "cut" && look !== "oneway")) {
-    return `partition ${sides.map((one) => one.toSorted().join(" ")).join(" | ")}`;
+  const clients = placedClients(state);
+  if (sides.length > 1 && (clients.size > 0 || faults.every((look) => look !== "cut" && look !== "oneway"))) {
+    // A client follows the server only if it reaches no other.
+    for (const [name, reached] of clients) {
+      if (reached.length > 1) clients.set(name, reached.filter((one) => one !== id));
+    }
+    return keepingCuts(state, sides, clients, id);
   }
   return [
     ...own.filter((pair) => !isInside(pair) && pair.look !== "cut").map((pair) => `cut ${pair.id}`),

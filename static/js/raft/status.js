@@ -15,6 +15,7 @@ const UNKNOWN = {
   sides: [],
   unreached: {},
   lost_entries: {},
+  cut_off_clients: [],
 };
 
 /**

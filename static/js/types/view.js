@@ -18,9 +18,9 @@
  */
 
 /**
- * The target of a context menu: a selectable object, a network partition such as "S1,S5", the whole cluster, or a
- * puzzle's move.
- * @typedef {Selection|{kind: "region", id: string}|{kind: "cluster", id: ClusterMenu}|
+ * The target of a context menu: a selectable object, a network partition such as "S1,S5", a client, the whole cluster,
+ * or a puzzle's move.
+ * @typedef {Selection|{kind: "region"|"client", id: string}|{kind: "cluster", id: ClusterMenu}|
  *   {kind: "move", id: Move}} MenuTarget
  */
 

@@ -36,6 +36,20 @@ def random_fault(random):
     )
 
 
+def with_client_sides(lines, seed, clients):
+    """Return a script's lines, with a partition that names clients before or after some of the requests."""
+    random, found = Random(f"sides {seed}"), []  # noqa: S311
+    for line in lines:
+        asks = line.startswith("client ") and random.random() < 0.6
+        order, split = random.sample(SERVERS, 5), random.randint(1, 4)
+        sides = [order[:split], order[split:]]
+        for client in sorted({*random.sample(clients, 2), *line.split()[1:2]}):
+            random.choice(sides).append(client)
+        partition = f"partition {' | '.join(map(' '.join, sides))}"
+        found += random.choice(([partition, line], [line, "run 1ms", partition])) if asks else [line]
+    return found
+
+
 def random_request(random, value):
     server = random.choice(SERVERS)
     requests = (f"put x {value}", f"put x {value} to={server}", f"get x to={server} read=local", "get x read=index")

@@ -32,6 +32,8 @@ EVENTS = {
     "events.asked": (happened.ClientInvoked, {}),
     "interventions.asked_server": (happened.ClientInvoked, {}),
     "events.asked_again": (happened.ClientRetried, {}),
+    "events.request_lost": (happened.ClientMessageLost, {"what": "request"}),
+    "events.reply_lost": (happened.ClientMessageLost, {"what": "reply"}),
     "events.answered": (happened.ClientCompleted, {"outcome": "ok"}),
     "events.refused": (happened.ClientCompleted, {"outcome": "refused"}),
     "events.gave_up": (happened.ClientCompleted, {"outcome": "timeout"}),
@@ -101,6 +103,7 @@ def check_moment(session, moment):
         check_event,
         check_server,
         check_network,
+        check_client_side,
         check_election,
         check_heartbeats,
         check_entry,
@@ -185,6 +188,16 @@ def is_linked(world, side):
     """Return whether a message can pass between some servers and any other."""
     pairs = [(one.id, other.id) for one in side for other in world.members() if other not in side]
     return not all(world.network.is_cut(*pair) and world.network.is_cut(*pair[::-1]) for pair in pairs)
+
+
+def check_client_side(claim):
+    if claim.key not in ("events.client_placed", "events.client_alone", "events.client_unplaced"):
+        return NotImplemented
+    servers = {each.id for each in claim.world.members()}
+    reached = servers if claim.key.endswith("unplaced") else {each.id for each in claim.named.get("reached", ())}
+    for name in re.findall(r"c\d+", claim.values["client"]):
+        assert {*claim.world.clients[name].unreached} == servers - reached
+    return None
 
 
 def check_network(claim):

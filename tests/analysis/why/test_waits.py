@@ -13,10 +13,11 @@ from raft_core.analysis.why.history import History
 from raft_core.analysis.why.requests import explain_request
 from raft_core.analysis.why.wait_answer import describe_wait
 from raft_core.analysis.why.waits import find_wait
+from raft_core.event import ClientMessageLost
 from raft_core.messages import ReadIndex, ReadIndexReply
 from raft_core.role import LEADER, NEVER
 from raft_core.variant import VARIANTS
-from tests.analysis.status.random_runs import SERVERS, random_fault
+from tests.analysis.status.random_runs import SERVERS, random_fault, with_client_sides
 from tests.analysis.why.claims import check_moment
 from tests.analysis.why.random_runs import play
 
@@ -27,7 +28,7 @@ SETTINGS = (
 RUNS_PER_CASE = 30
 
 
-def write_script(seed):
+def write_script(seed, *, has_sides=False):
     random = Random(seed)  # noqa: S311
     settings = " ".join(sorted(set(random.sample(SETTINGS, 2))))
     lines = [f"cluster {' '.join(SERVERS)} seed={seed} timing=classroom {settings}", "timeout S1", "run 3s"]
@@ -45,7 +46,7 @@ def write_script(seed):
         fault = random.choice(unusual) if random.random() < 0.5 else random_fault(random)
         for line in random.sample((fault, f"client c{number} {request}"), 2):
             lines += [line, f"run {random.choice((1, 300, 1500, 4000))}ms"]
-    return "\n".join(lines)
+    return "\n".join(with_client_sides(lines, seed, ("c1", "c2", "c3")) if has_sides else lines)
 
 
 def has_majorities(node, servers):
@@ -77,7 +78,21 @@ def check_client(world, operation, wait):
         assert (world.server(wait.server).node.role.transfer_to,) == wait.others
 
 
+def check_separation(run, world, operation, wait):
+    """Check a wait that blames a partition against the events since the client's latest attempt."""
+    name = operation.command.client_id
+    steps = (
+        run.session.timeline.step(run.branch, at) for at in range(operation.attempt_at_position, world.position + 1)
+    )
+    losses = [each for step in steps for each in step.events if isinstance(each, ClientMessageLost)]
+    lost = [f"{each.what}_lost" for each in losses if (each.client, each.server) == (name, wait.server)]
+    assert wait.server == operation.server
+    assert wait.kind == (lost[-1] if lost else "cut_off")
+    assert lost or wait.server in world.clients[name].unreached
+
+
 def check_condition(world, operation, wait):
+    assert (wait.follower or wait.server) not in world.clients[operation.command.client_id].unreached
     server = world.server(wait.server)
     node, (as_leader, as_follower) = server.node, list_reads(server.node, operation)
     assert (server.up, server.paused) == (wait.kind != "down", wait.kind == "paused")
@@ -141,8 +156,8 @@ def check_obstacle(world, wait):
         assert not has_majorities(node, {*node.configuration.electors} - {*wait.others})
 
 
-def check_run(seed):
-    session = play(write_script(seed))
+def check_run(seed, *, has_sides=False):
+    session = play(write_script(seed, has_sides=has_sides))
     return check_waits(Run.judge(session, session.main), seed)
 
 
@@ -156,6 +171,8 @@ def check_waits(run, seed):
             try:
                 if wait.kind in ("no_leader", "backoff", "transfer"):
                     check_client(world, operation, wait)
+                elif wait.kind in ("request_lost", "reply_lost", "cut_off"):
+                    check_separation(run, world, operation, wait)
                 else:
                     check_condition(world, operation, wait)
                     check_obstacle(world, wait)
@@ -178,3 +195,5 @@ def test_a_waiting_request_names_a_condition_that_is_false(first):
     seen = sum(map(check_run, range(first, first + RUNS_PER_CASE)), Counter())
     assert {"down", "copies", "own_entry", "confirmations", "read_index"} <= {kind for kind, _ in seen}
     assert {"unreachable", "in_flight", "disk", "silence"} <= {obstacle for _, obstacle in seen}
+    seen = sum((check_run(seed, has_sides=True) for seed in range(first, first + RUNS_PER_CASE // 3)), Counter())
+    assert {"request_lost", "cut_off"} <= {kind for kind, _ in seen}

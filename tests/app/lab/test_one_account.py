@@ -17,9 +17,10 @@ from raft_core.analysis.sweep.sweep import Sweep, list_gestures
 from raft_core.analysis.why.harms import find_latest_harm
 from raft_core.analysis.why.history import History
 from raft_core.analysis.why.moments import action_at
+from raft_core.analysis.why.waits import find_wait
 from raft_core.analysis.work import finish
-from raft_core.ids import server_number
-from tests.analysis.status.random_runs import OPTIONS, SERVERS, random_fault, random_request
+from raft_core.ids import server_name, server_number
+from tests.analysis.status.random_runs import OPTIONS, SERVERS, random_fault, random_request, with_client_sides
 from tests.analysis.why.test_waits import check_waits
 from tests.app.telling import PROGRAM, broadcast_of, told_of_frames
 
@@ -53,6 +54,8 @@ def random_script(seed):
         fault = random.choice(gestures) if random.random() < 0.55 else random_fault(random)
         for line in (fault, random_request(random, number)):
             lines += [line, f"run {random.choice((1, 700, 1500, 4000))}ms"]
+    if seed % 4 == 1:
+        lines = with_client_sides(lines, seed, ("c1", "c2", "c3"))
     if seed % 9 == 0:
         lines += [f"{verb} {server}" for verb in ("crash", "wipe") for server in SERVERS]
     return "\n".join(lines)
@@ -107,7 +110,7 @@ def check_actions(account, seen):
         named = action_at(History(run, run.branch.last_position), first)
         assert named.position == last
         assert named.says.partition(" ")[2] == says.partition(" ")[2].removeprefix("client ")
-        if named.says.key.startswith("links."):
+        if named.says.key.startswith(("links.", "events.client_")):
             assert says == why.headline
             assert says in moments[last]["step"]
             assert moments[last]["isRed"] or moments[last]["headline"] == says
@@ -135,6 +138,27 @@ def check_sides(world, moment, status, seen):
         side = next(each for each in moment["sides"] if availability.informed in each["ids"])
         assert side["look"] == "majority" or len(side["lines"]) < 2
         assert availability.informed not in status.unreached
+
+
+def check_clients(world, moment, status, seen):
+    """Compare the clients' chips, their rows on the card and the line under the headline with what *Why?* names."""
+    placed = {name: client for name, client in world.clients.items() if client.unreached}
+    assert moment["chips"] == {
+        name: [each.node.name for each in world.members() if each.id not in client.unreached]
+        for name, client in placed.items()
+    }
+    leader = status.availability.informed
+    cut_off = [name for name, reached in moment["chips"].items() if leader not in reached]
+    assert status.cut_off_clients == (cut_off if status.availability.has_quorum else [])
+    if status.cut_off_clients and not status.trouble:
+        assert moment["situation"]["wordings"][0].endswith(f"{cut_off[-1]} can't reach {leader}.")
+        seen["a client that can't reach the leader"] += 1
+    for name, client in world.clients.items():
+        wait = client.pending and find_wait(world, client.pending)
+        if wait and wait.kind in ("request_lost", "reply_lost"):
+            way = "request to" if wait.kind == "request_lost" else "reply from"
+            assert moment["waits"][name] == f"{way} {server_name(wait.server)} lost"
+            seen["a client's lost message"] += 1
 
 
 def check_losses(run, position, moment, seen):
@@ -182,8 +206,9 @@ def test_all_views_agree_at_random_moments(size):
             seen["a waiting request"] += check_waits(run, seed).total()
             for position, moment in zip(account.positions, account.lab["moments"], strict=True):
                 check_sides(run.world(position), moment, run.status.at(position), seen)
+                check_clients(run.world(position), moment, run.status.at(position), seen)
                 check_losses(run, position, moment, seen)
         except AssertionError as error:
             error.add_note(f"seed {seed}, position {position}")
             raise
-    assert len(+seen) == 7, seen
+    assert len(+seen) == 9, seen

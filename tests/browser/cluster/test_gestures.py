@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import NewContext, Server
 from tests.browser.lab import Lab
@@ -20,6 +20,11 @@ SLOW = "cluster S1 S2 S3 timers=manual latency=600s\ntimeout S1\nrun 180s\n"
 
 def expect_role(lab: Lab, name: str, words: str) -> None:
     expect(lab.server(name)).to_have_accessible_name(re.compile(f", {words}"))
+
+
+def is_on(chip: Locator, outline: Locator) -> bool:
+    (x, y), box = centre(chip), outline.bounding_box()
+    return 0 <= x - box["x"] <= box["width"] and 0 <= y - box["y"] <= box["height"]
 
 
 @pytest.mark.parametrize("touch", [False, True], ids=["mouse", "finger"])
@@ -46,10 +51,22 @@ def test_each_action_takes_two_presses_or_one_drag(touch: bool, new_context: New
     stage.drag("S5", "S4")
     lab.expect_event(start + 6)
     expect(stage.side("S4", "S5")).to_contain_text("No majority")
+    stage.drag("c1", "S4")
+    expect(stage.thing("c1")).to_have_accessible_name("c1, reaches S4 and S5")
+    assert is_on(stage.thing("c1"), stage.root.locator('[data-region="S4,S5"] .region-edge'))
+    stage.drag("c2", "S2")
+    expect(stage.thing("c2")).to_have_accessible_name("c2, reaches S1, S2 and S3")
+    assert not is_on(stage.thing("c2"), stage.root.locator('[data-region="S4,S5"] .region-edge'))
+    stage.drag("c2", centre(lab.client.locator(".ccard")))
+    expect(stage.thing("c2")).to_have_accessible_name("c2, reaches every server")
+    stage.press(stage.undo)
+    expect(stage.thing("c2")).to_have_accessible_name("c2, reaches S1, S2 and S3")
     stage.drag("S5", "S1")
-    lab.expect_event(start + 7)
+    expect(stage.thing("c1")).to_have_accessible_name("c1, reaches S4")
+    expect(stage.thing("c2")).to_have_accessible_name("c2, reaches S1, S2, S3 and S5")
     stage.drag("S4", "S1")
-    lab.expect_event(start + 8)
+    lab.expect_event(start + 10)
+    expect(stage.thing("c1")).to_have_count(0)
     expect(stage.root.locator(".link.cut")).to_have_count(0)
 
     stage.write()
@@ -109,6 +126,11 @@ def test_each_action_works_with_the_keyboard_alone(page: Page, server: Server) -
     page.keyboard.press("ArrowLeft")
     choose("Move to S5's side")
     expect(stage.side("S4", "S5")).to_be_visible()
+    tab_to("c1, reaches every server")
+    choose("Move to S4's side")
+    expect(stage.thing("c1")).to_have_accessible_name("c1, reaches S4 and S5")
+    choose("Reconnect")
+    expect(stage.thing("c1")).to_have_accessible_name("c1, reaches every server")
     page.keyboard.press("Shift+H")
     expect(stage.root.locator(".region")).to_have_count(0)
 

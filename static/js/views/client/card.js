@@ -118,7 +118,7 @@ class ClientCard {
     const { state, client: chosen = "" } = this.#last ?? {};
     if (!state) return;
     const key = keyOf(this.#draft);
-    const { client, value, cancel } = this.#unseen.add(state, chosen, key, request.op === "put");
+    const { client, value, cancel } = this.#unseen.add(state, chosen, key, request.op === "put", request.to);
     if (!this.#request(client, requestScript(request, key, value), at, cancel)) cancel();
     this.#draw();
   }

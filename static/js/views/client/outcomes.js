@@ -4,6 +4,7 @@
 /** @import { Operation, State, Step } from "../../generated/state.js" */
 
 import { classes, html, icon, repeat } from "../../page/html.js";
+import { placedClients } from "../../raft/client_sides.js";
 import { missedWrite } from "../../raft/harm.js";
 import { abridged, describeWait, describeWrite, isHarmed, outcomesOf } from "../../raft/outcomes.js";
 import { seconds } from "../../words/numbers.js";
@@ -110,7 +111,7 @@ function mark(outcome) {
  */
 export function outcomeList(outcomes, state, { isPlain, isRound, hasNotes, wrong, named = [], hasTimes, choose }) {
   const ranked = mostImportant(outcomes, wrong, named);
-  const hasNames = outcomes.some(({ client }) => client !== outcomes[0].client);
+  const hasNames = outcomes.some(({ client }) => client !== outcomes[0].client) || placedClients(state).size > 0;
   const hasServers = named.length > 0 || new Set(ranked.map(({ operation }) => operation.server)).size > 1;
   const hasKinds = !isPlain ||
     new Set(outcomes.flatMap(({ operation: { op, read } }) => op === "get" ? [read] : [])).size > 1;

@@ -8,6 +8,7 @@ import { leadersOf, rivalConfigurations } from "../../raft/members.js";
 import { statusOf } from "../../raft/status.js";
 import { describeDisruption, describeTrouble } from "../../raft/trouble_sentences.js";
 import { hidesCounts, isInventing, usesPlainWords } from "../../state/view_model.js";
+import { list } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { describeKnowledge } from "../viewpoint/knowledge.js";
 
@@ -46,7 +47,11 @@ export function describeSituation(vm, state) {
   if (hidesCounts(vm) || usesPlainWords(vm)) return { wordings: [""], verdict: "unknown" };
   if (isInventing(vm)) return { wordings: [describeLeaders(state)], verdict: "unknown" };
   const { says, brief, verdict } = describeAvailability(state);
-  const { trouble } = statusOf(state);
+  const { trouble, availability, cut_off_clients: clients } = statusOf(state);
+  if (!trouble && availability && clients.length > 0) {
+    const cutOff = t("{clients} can't reach {id}.", { clients: list(clients), id: availability.informed });
+    return { wordings: [`${says} ${cutOff}`, `${brief} ${cutOff}`, brief], verdict };
+  }
   if (!trouble) return { wordings: [says, brief], verdict };
   const [cause, disruption] = [describeTrouble(trouble), describeDisruption(trouble)];
   if (disruption) {

@@ -60,7 +60,7 @@ const FAULTS = new Set(["ServerCrashed", "LinkCut", "DiskWiped", "ServerPaused"]
 /** Events that make a heartbeat worth showing. */
 const NOTABLE = new Set(["TermChanged", "RoleChanged", "SteppedDown", "EntriesRejected", "EntriesTruncated"]);
 /** Events that are not attributed to a server. */
-const SERVERLESS = new Set(["ClientRetried", "ClientRedirected", "MessageDropped"]);
+const SERVERLESS = new Set(["ClientRetried", "ClientRedirected", "ClientMessageLost", "MessageDropped"]);
 
 /**
  * @param {State|null} origin the state before the first step

@@ -15,6 +15,7 @@ import { countUpTo } from "../fold.js";
  * @property {Outcome["kind"]} kind
  * @property {boolean} isAnswered
  * @property {number} serial
+ * @property {"request"|"reply"} [lost]
  */
 
 const MAX_CLIENTS = 3;
@@ -91,5 +92,6 @@ export function activeClients(state, time_us, earlier = null) {
     server: operation.server,
     kind: outcomeOf(id, operation, state).kind,
     isAnswered: operation.outcome === "ok" || operation.outcome === "refused",
+    ...operation.lost && { lost: operation.lost },
   }));
 }

@@ -3,7 +3,7 @@
 /** @import { Box, Point } from "./geometry.js" */
 /** @import { Ring } from "./layout.js" */
 
-import { distance, touches } from "./geometry.js";
+import { clamp, distance, touches } from "./geometry.js";
 
 const SEGMENTS = 32;
 /** The number of directions from which a wire may reach a server. */
@@ -24,6 +24,21 @@ const curve = ([a, b, c, d]) =>
       u * u * u * a[axis] + 3 * u * u * v * b[axis] + 3 * u * v * v * c[axis] + v * v * v * d[axis];
     return { x: along("x"), y: along("y") };
   });
+
+/**
+ * Return the points on the straight line from a client's chip to a server.
+ * @param {Box} chip
+ * @param {Point} server
+ * @param {Ring} ring
+ */
+export function straightWire(chip, server, ring) {
+  const start = { x: clamp(server.x, chip.left, chip.right), y: clamp(server.y, chip.top, chip.bottom) };
+  const share = Math.max(0.01, 1 - (ring.timer + 4) / distance(start, server)) / SEGMENTS;
+  return Array.from({ length: SEGMENTS + 1 }, (_, i) => ({
+    x: start.x + i * share * (server.x - start.x),
+    y: start.y + i * share * (server.y - start.y),
+  }));
+}
 
 /**
  * @param {Box} figure

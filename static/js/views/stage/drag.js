@@ -1,13 +1,15 @@
-// The meaning of dragging a server: away from its side cuts it off, and up to another side moves it there. Pure functions.
+// The meaning of dragging a server: away from its side cuts it off, and up to another side moves it there. A client
+// moves to the side on which it is dropped. Pure functions.
 
 /** @import { State } from "../../generated/state.js" */
-/** @import { Point } from "./geometry.js" */
+/** @import { Box, Point } from "./geometry.js" */
 /** @import { Ring } from "./layout.js" */
 
+import { placedClients } from "../../raft/client_sides.js";
 import { groupsOf } from "../../raft/links.js";
-import { moveScript } from "../../raft/partitions.js";
+import { clientMoveScript, moveScript } from "../../raft/partitions.js";
 import { t } from "../../words/translate.js";
-import { clamp, distance, distanceToHull } from "./geometry.js";
+import { clamp, distance, distanceToHull, touches } from "./geometry.js";
 
 /** The distance from its side at which a server is cut off, in timer radii. */
 const BREAKS_AT = 1;
@@ -16,6 +18,8 @@ const BREAKS_AT = 1;
  * greatest remaining distance at which that happens, in timer radii.
  */
 const JOINS_AT = { min: 1.6, max: 3.2 };
+/** The distance from a side's servers within which a client joins it, in timer radii. */
+const CLIENT_JOINS_AT = 2.2;
 
 /**
  * @typedef {object} Drop
@@ -56,4 +60,30 @@ export function dropAt(id, at, state, ring) {
     ? t("Release to reconnect {id}", { id })
     : t("Release to move {id} to {other}'s side", { id, other: nearest.side.toSorted()[0] });
   return { script: moveScript(state, id, nearest.side), says, isAlone: false };
+}
+
+/**
+ * Return what releasing a client at a point would do. Away from all sides, it reaches every server.
+ * @param {string} id
+ * @param {Point} at
+ * @param {State} state
+ * @param {Ring} ring
+ * @param {{outlines: Map<string, Box>, card: Box|null}} boxes each server's outline, and the client's card
+ * @returns {Pick<Drop, "script"|"says">}
+ */
+export function dropClientAt(id, at, state, ring, { outlines, card }) {
+  const [reached, isOnCard] = [placedClients(state).get(id), card !== null && touches(card, at, 1)];
+  const [nearest] = groupsOf(state).map((side) => {
+    const outline = outlines.get(side[0]);
+    const spots = side.flatMap((one) => ring.spots.get(one) ?? []);
+    return { side: side.toSorted(), away: outline && touches(outline, at, 1) ? 0 : distanceToHull(at, spots) };
+  }).filter(({ away }) => !isOnCard && away < CLIENT_JOINS_AT * ring.timer).sort((one, two) => one.away - two.away);
+  if (!nearest && reached) {
+    return { script: clientMoveScript(state, id, null), says: t("Release to reconnect {id}", { id }) };
+  }
+  if (!nearest) return { script: "", says: t("Drag it to a side") };
+  const { side } = nearest;
+  if (`${side}` === `${reached}`) return { script: "", says: t("Drag it to another side, or away from all") };
+  const says = t("Release to move {id} to {other}'s side", { id, other: side[0] });
+  return { script: clientMoveScript(state, id, side), says };
 }

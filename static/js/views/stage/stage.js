@@ -1,4 +1,4 @@
-// The cluster stage. Its layers, from bottom to top, are the partitions, clients' wires, links, messages, servers and labels.
+// The cluster stage. Its layers, from bottom to top, are the partitions, clients' wires, links, messages, servers, clients' chips and labels.
 
 /** @import { State } from "../../generated/state.js" */
 /** @import { Anchor, Send, ViewModel } from "../../types/view.js" */
@@ -15,8 +15,9 @@ import { showNoRoom } from "../no_room.js";
 import { markTargets } from "../pointing.js";
 import { arrange, partitionKey } from "./arranged.js";
 import { drawAttempt } from "./attempt.js";
+import { ClientChips } from "./client_chips.js";
 import { Clients } from "./clients.js";
-import { dropAt } from "./drag.js";
+import { dropAt, dropClientAt } from "./drag.js";
 import { createEmptySeat } from "./empty_seat.js";
 import { Flow } from "./flow.js";
 import { centroid, clamp, overlaps, shifted, touches } from "./geometry.js";
@@ -37,6 +38,7 @@ import { Regions } from "./regions.js";
 import { placeAt } from "./seating.js";
 import { Servers } from "./servers.js";
 import { StageSpace } from "./space.js";
+import { clientPresence } from "./subjects.js";
 import { audienceOf, tagNeeds } from "./tags.js";
 import { StageTouch } from "./touch.js";
 import { Trail } from "./trail.js";
@@ -53,6 +55,7 @@ const LAYERS = /** @type {const} */ ([
   "messages",
   "attempt",
   "nodes",
+  "chips",
   "labels",
 ]);
 
@@ -67,6 +70,7 @@ class Stage {
   #messages = new Messages(this.#layers.dots, this.#layers.messages);
   #losses = new Losses(this.#layers.losses, this.#layers.dots);
   #clients = new Clients(this.#layers.clients);
+  #chips = new ClientChips(this.#layers.chips);
   #servers = new Servers(this.#layers.nodes);
   #hint = new Hint(this.#layers.labels);
   #trail = new Trail();
@@ -94,6 +98,11 @@ class Stage {
   #drawn = null;
   /** @type {{id: string, at: Point}|null} */
   #drag = null;
+  /**
+   * The script that releasing the dragged client would send, or null if none is dragged.
+   * @type {string|null}
+   */
+  #clientDrop = null;
   /** @type {import("./places.js").Dropped} */
   #dropped = new Map();
   /** @type {import("./arranged.js").Arranged} */
@@ -154,7 +163,8 @@ class Stage {
   #dragBy(id, by) {
     const ring = this.#layout?.ring;
     const spot = ring?.spots.get(id);
-    if (!ring || !spot) return;
+    if (!ring) return;
+    if (!spot) return this.#dragClientBy(id, by, ring);
     const { width, height, body } = ring;
     this.#drag = {
       id,
@@ -163,8 +173,27 @@ class Stage {
     this.#redraw();
   }
 
+  /**
+   * @param {string} id
+   * @param {Point} by
+   * @param {Ring} ring
+   */
+  #dragClientBy(id, by, ring) {
+    const [box, state] = [this.#chips.chips.find((chip) => chip.id === id)?.box, this.#previewed()?.state];
+    if (!box || !state) return;
+    const at = { x: (box.left + box.right) / 2 + by.x, y: (box.top + box.bottom) / 2 + by.y };
+    const boxes = { outlines: this.#regions.outlines, card: this.#space.client };
+    const { script, says } = dropClientAt(id, at, state, ring, boxes);
+    this.#clientDrop = script;
+    this.#chips.lift(id, by);
+    this.#hint.show(says, "", { x: at.x, y: at.y - 3.5 * ring.fonts.label }, ring);
+  }
+
   /** @param {Anchor|null} at */
   #release(at) {
+    if (this.#clientDrop !== null) this.#chips.lift("", { x: 0, y: 0 });
+    if (this.#clientDrop && at) this.#act(this.#clientDrop, at);
+    this.#clientDrop = null;
     const [drag, ring, state] = [this.#drag, this.#layout?.ring, this.#last?.state];
     this.#drag = null;
     this.#hint.hide();
@@ -318,19 +347,25 @@ class Stage {
     const labels = [...ring.obstacles, ...this.#regions.labels, ...this.#links.labels];
     const tags = this.#servers.labels();
     labels.push(...this.#oneWay.update(vm, state, ring, [...labels, ...tags]));
+    this.#layers.chips.classList.toggle("away", isMoving);
     if (isMoving) {
       this.#losses.clear();
       this.#clients.clear();
     } else {
       const reserved = ring.lines < 0 ? tags : [...ring.spots.values()].map((spot) => shifted(spot.tag, spot));
-      if (vm.figure && !vm.targets?.includes("losses")) this.#losses.clear();
-      else this.#losses.update(vm, state, ring, this.#regions.outlines, [...labels, ...reserved]);
       // A wire starts at the client's card, inside the space that is kept for it.
       const { client } = this.#space;
       const others = labels.filter((box) => !client || !overlaps(box, client));
+      const around = { ring, outlines: this.#regions.outlines, texts: [...others, ...reserved] };
+      this.#chips.update(vm, state, clientPresence(vm) === "drawn" ? client : null, around);
+      const { chips } = this.#chips;
+      labels.push(...chips.map(({ box }) => box));
+      if (vm.figure && !vm.targets?.includes("losses")) this.#losses.clear();
+      else this.#losses.update(vm, state, ring, this.#regions.outlines, [...labels, ...reserved]);
       this.#clients.update(vm, state, ring, client, {
         reserved: [...others, ...reserved, ...this.#losses.labels],
         texts: [...others, ...tags],
+        chips,
       });
     }
     const flow = isFlow(state, vm.playing, vm.speed);

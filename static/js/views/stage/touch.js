@@ -1,11 +1,11 @@
 // Pointer and keyboard input on the stage. A click on a server or a message opens its card, a click on a link cuts or heals it, a
-// right-click or a long press opens all actions, and dragging a server changes the partition.
+// right-click or a long press opens all actions, and dragging a server or a client changes the partition.
 
 /** @import { Anchor, Selection, Send, ViewModel } from "../../types/view.js" */
 /** @import { Point } from "./geometry.js" */
 
 import { canSend, isOneClick } from "../../input/gestures.js";
-import { pairsOf } from "../../raft/links.js";
+import { groupsOf, pairsOf } from "../../raft/links.js";
 import { distance, nearestOnSegment } from "./geometry.js";
 import { neighbour } from "./navigation.js";
 
@@ -23,7 +23,7 @@ const MESSAGE_RADIUS = 24;
  * @typedef {object} Surface
  * @property {() => ViewModel|null} model
  * @property {Trail} trail
- * @property {(id: string, by: Point) => void} drag show a server moved by an offset
+ * @property {(id: string, by: Point) => void} drag show a server or a client moved by an offset
  * @property {(at: Anchor|null) => void} release end the drag, or cancel it for null
  * @property {(script: string, at: Anchor) => void} act send a script, and show its effect on the links at once
  * @property {(script: string, at?: Point) => void} offer show what a click on a link would do, or nothing for ""
@@ -40,6 +40,15 @@ function itemByShortcut(target) {
   if (server) return { selection: { kind: "server", id: server }, node };
   if (link) return { selection: { kind: "link", id: link }, node };
   return { selection: { kind: "message", id: String(message) }, node };
+}
+
+/**
+ * Return the client's chip that is an event's target, if the user may act on it.
+ * @param {Event} event
+ */
+function chipOf({ target }) {
+  const node = target instanceof Element ? target.closest("[data-chip][role=button]") : null;
+  return node instanceof SVGElement ? node : null;
 }
 
 /** @param {MouseEvent} event */
@@ -122,7 +131,7 @@ export class StageTouch {
   #longPress;
   /**
    * The current or last press. `isUsed` is set once it has opened a menu or dragged.
-   * @type {{item: Item|null, at: Point, pointer: number, closesMenu: boolean, isUsed: boolean}|null}
+   * @type {{item: Item|null, client?: string, at: Point, pointer: number, closesMenu: boolean, isUsed: boolean}|null}
    */
   #press = null;
   #isDown = false;
@@ -181,10 +190,12 @@ export class StageTouch {
       .reduce((best, item) => away(item) < away(best) ? item : best, top);
   }
 
-  /** The pressed server, if it may be dragged. */
+  /** The pressed server or client, if it may be dragged. */
   get #draggable() {
     const [selection, vm] = [this.#press?.item?.selection, this.surface.model()];
-    if (!this.#isDown || selection?.kind !== "server" || !vm?.state || vm.picking) return null;
+    if (!this.#isDown || !vm?.state || vm.picking) return null;
+    if (this.#press?.client) return groupsOf(vm.state).length > 1 ? this.#press.client : null;
+    if (selection?.kind !== "server") return null;
     return Object.keys(vm.state.servers).length > 1 && canSend(vm, `isolate ${selection.id}`) ? selection.id : null;
   }
 
@@ -203,6 +214,21 @@ export class StageTouch {
     this.send({ type: "menu", target: selection, at: { ...disc, byPointer: !isFull }, isFull });
   }
 
+  /**
+   * Open the menu of the client that is an event's target.
+   * @param {Event} event
+   * @returns {boolean} whether the target is a client
+   */
+  #openClientMenu(event) {
+    const chip = chipOf(event);
+    if (!chip) return false;
+    event.preventDefault();
+    const { left, top, width, height } = chip.getBoundingClientRect();
+    const at = { x: left + width / 2, y: top + height / 2, radius: width / 2, byPointer: event.type !== "keydown" };
+    this.send({ type: "menu", target: { kind: "client", id: String(chip.dataset.chip) }, at });
+    return true;
+  }
+
   /** @param {PointerEvent} event */
   #down(event) {
     // A second finger begins a pinch.
@@ -214,6 +240,7 @@ export class StageTouch {
     const closesMenu = document.querySelector(".menu:not([hidden])") !== null;
     const press = this.#press = {
       item: this.#itemAt(event),
+      client: chipOf(event)?.dataset.chip,
       at: point(event),
       pointer: event.pointerId,
       closesMenu,
@@ -233,7 +260,7 @@ export class StageTouch {
    * @param {PointerEvent} event
    */
   #openPressedMessage(event) {
-    if (!this.#press) return;
+    if (!this.#press || this.#press.client) return;
     const { item, closesMenu } = this.#press;
     const mayBeLate = !closesMenu && item?.selection.kind !== "server";
     const seen = mayBeLate && this.surface.trail.find(this.#inDrawing(point(event)), event.timeStamp);
@@ -274,7 +301,7 @@ export class StageTouch {
     this.#isDragging = true;
     this.drawing.setPointerCapture(event.pointerId);
     this.send({ type: "select", selection: null });
-    this.send({ type: "hover", selection: { kind: "server", id } });
+    if (!press.client) this.send({ type: "hover", selection: { kind: "server", id } });
   }
 
   /**
@@ -303,7 +330,7 @@ export class StageTouch {
     const { item, closesMenu, isUsed } = this.#press ??
       { item: itemByShortcut(event.target), closesMenu: false, isUsed: false };
     this.#press = null;
-    if (isUsed || event.detail > 1) return;
+    if (isUsed || event.detail > 1 || (!closesMenu && this.#openClientMenu(event))) return;
     const vm = this.surface.model();
     const at = { ...point(event), radius: 0, byPointer: true };
     const script = clickScript(item, vm);
@@ -325,7 +352,7 @@ export class StageTouch {
   /** @param {MouseEvent} event */
   #contextMenu(event) {
     const item = this.#itemAt(event);
-    if (!item) return;
+    if (this.#openClientMenu(event) || !item) return;
     event.preventDefault();
     clearTimeout(this.#longPress);
     if (!this.#press?.isUsed) this.#openMenu(item, point(event), true);
@@ -359,6 +386,7 @@ export class StageTouch {
 
   /** @param {KeyboardEvent} event */
   #onKey(event) {
+    if (["Enter", " "].includes(event.key) && this.#openClientMenu(event)) return event.stopPropagation();
     const next = neighbour(this.drawing, event.key);
     if (next) {
       event.preventDefault();

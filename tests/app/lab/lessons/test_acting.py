@@ -127,3 +127,13 @@ async def test_action_skips_directives_that_are_already_satisfied(make_settings:
     assert (await act(room, learner, "resume S1; crash S3; crash {leader}; crash S2"))["type"] == "accepted"
     servers = room.session.world(room.branch).servers
     assert [servers[number].runs for number in (1, 2, 3)] == [True, False, False]  # type: ignore[union-attr]
+
+
+@story
+async def test_a_lesson_refuses_to_put_a_client_on_a_side(make_settings: MakeSettings) -> None:
+    room = await lesson_room(make_settings())
+    where = {"branch": room.branch.id, "position": None}
+    line = "partition S1 S2 c1 | S3 S4 S5"
+    reply = await ask(room, room.enter("control"), type="intervene", request=1, directive=line, **where)
+    assert reply["type"] == "refused"
+    assert "in a lesson, clients reach every server" in str(reply).lower()

@@ -111,7 +111,7 @@ function stateWith(led, timeout_s) {
     S1: { up: led, paused: false, role: "leader", timer: null },
     S2: { up: true, paused: false, role: "follower", timer },
   };
-  return { position: 0, servers, violations: [], messages: [], links: [] };
+  return { position: 0, servers, violations: [], messages: [], links: [], settings: { latency: [0, 0] } };
 }
 
 Deno.test("the draw rate increases when an election is imminent", () => {

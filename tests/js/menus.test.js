@@ -153,6 +153,7 @@ Deno.test("a server's card shows the few actions that fit its state", () => {
     "Cut off",
     "Take a snapshot",
     "Remove this server",
+    "Follow S5",
     "As S5 sees it",
   ]);
   assert.deepEqual(quick("S2"), [
@@ -162,9 +163,17 @@ Deno.test("a server's card shows the few actions that fit its state", () => {
     "Read here",
     "Cut off",
     "Remove this server",
+    "Follow S2",
     "As S2 sees it",
   ]);
-  assert.deepEqual(quick("S1"), ["Restart", "Lose disk", "Cut off", "Remove this server", "As S1 sees it"]);
+  assert.deepEqual(quick("S1"), [
+    "Restart",
+    "Lose disk",
+    "Cut off",
+    "Remove this server",
+    "Follow S1",
+    "As S1 sees it",
+  ]);
 });
 
 Deno.test("a lesson step offers only its kinds of action", () => {

@@ -242,7 +242,10 @@ Deno.test("menus keep only read-only items, and open questions do not block play
   lab.send({ type: "seek", position: 1 });
   const vm = viewModel(lab.store, lab.playhead, lab.uiState, 0);
   assert.equal(vm.held, false);
-  assert.deepEqual(menuFor({ kind: "server", id: "S1" }, vm)?.groups.flat().map(({ says }) => says), ["As S1 sees it"]);
+  assert.deepEqual(menuFor({ kind: "server", id: "S1" }, vm)?.groups.flat().map(({ says }) => says), [
+    "Follow S1",
+    "As S1 sees it",
+  ]);
   assert.equal(menuFor({ kind: "link", id: "S1-S2" }, vm), null);
   const message = vm.state?.messages[0];
   assert.ok(message);

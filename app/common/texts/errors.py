@@ -70,6 +70,8 @@ class Errors(Texts):
     not_a_cause = Text("Event {position} isn't an action that this answer refers to.")
     position_not_reached = Text("Branch {branch} hasn't reached position {position}.")
     nothing_due = Text("Nothing else will happen on its own.")
+    nothing_left = Text("Nothing else will change until you act.")
+    nothing_to_follow = Text("Nothing else happens to what you're following. Act, or stop following it.")
     body_not_a_log = Text("The body must be a log.")
     no_such_run = Text("This log has no such run.")
     bad_log_line = Text("line {line}: {reason}.")

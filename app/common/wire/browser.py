@@ -147,6 +147,14 @@ class NextInteresting(BrowserFrame):
     request: Request
 
 
+class NextStop(BrowserFrame):
+    """Take steps until one is a `stop`, of `topic` if given. Manual messages are delivered, and heartbeats sent."""
+
+    type: Literal["next_stop"]
+    request: Request
+    topic: str = Field(default="", max_length=64)
+
+
 class SelectBranch(BrowserFrame):
     """Make a branch the active one for all viewers of the room."""
 
@@ -380,6 +388,7 @@ AnyBrowserFrame = (
     | Pause
     | StepOn
     | NextInteresting
+    | NextStop
     | SelectBranch
     | Fork
     | RenameBranch

@@ -206,6 +206,8 @@ class Step(Document):
     """One step. The first step after each interval has a reading of the metrics, and a sample for the dashboard.
 
     At the speed Auto, playback takes a `rest` after the step, and then runs no faster than `max_speed` until the next.
+    A step that decides or changes something has `stop`, with the topics that it belongs to: "server:S2", "election:8"
+    or "request:c1:3".
     """
 
     position: int
@@ -215,6 +217,7 @@ class Step(Document):
     events: list[Event]
     delta: Delta
     action: StepAction = OPTIONAL
+    stop: list[str] = OPTIONAL
     metrics: Reading = OPTIONAL
     sample: Sample = OPTIONAL
     committed: CommitChange = OPTIONAL

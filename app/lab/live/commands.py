@@ -25,6 +25,7 @@ from app.common.wire.browser import (
     JudgeGoal,
     MoveAction,
     NextInteresting,
+    NextStop,
     OpenStep,
     Pause,
     Play,
@@ -49,7 +50,7 @@ from app.lab.live.branching import check_position
 from app.lab.live.challenges import goal_verdict, near_miss_frame
 from app.lab.live.counterexample_search import CounterexampleSearch, plan_for
 from app.lab.live.diagnosis import diagnosis_frame
-from app.lab.live.directives import check_due, count_steps, run_directive
+from app.lab.live.directives import count_steps, run_directive
 from app.lab.live.lesson_actions import (
     act_of,
     end_of_test,
@@ -66,6 +67,7 @@ from app.lab.live.refusal_texts import refused_frame
 from app.lab.live.room import Room
 from app.lab.live.shown_run import find_shown_run
 from app.lab.live.step_opening import Openings, find_step, open_step, pass_question
+from app.lab.live.stepping import look_ahead, step_to_stop
 from app.lab.live.timing import keep_moved_run, moved_run_frame, timing_frame
 from app.lab.live.viewer import Viewer
 from app.lab.saving.records import BranchNamed
@@ -80,9 +82,6 @@ from raft_core.sim.intervention import Intervention, Partition, Refusal
 from raft_core.sim.timeline import Branch
 
 MAX_GESTURE_LINES: Final = 40
-LOOK_AHEAD_US: Final = 600_000_000
-LOOK_AHEAD_STEPS: Final = 2_000
-"""The limits of `next_interesting`: ten simulated minutes or this many steps."""
 EXAMPLE: Final = "example "
 """The prefix with which *Show how* asks for the lab's moves, and their author in the trace."""
 WATCHER_FRAMES: Final = (Seek, Resume, Explain, FindDecision, Diagnose, Preview, SweepAction, PreviewMove)
@@ -94,6 +93,7 @@ Asking = (
     | SkipQuestion
     | StepOn
     | NextInteresting
+    | NextStop
     | Fork
     | Seek
     | Explain
@@ -160,10 +160,8 @@ async def _answer_to(room: Room, viewer: Viewer, frame: Asking) -> ServerFrame |
             return await go_to_step(room, viewer, frame)
         case SkipQuestion():
             return await skip(room, frame)
-        case StepOn():
-            return await advance_steps(room, frame.request, frame.count)
-        case NextInteresting():
-            return await next_interesting(room, frame.request)
+        case StepOn() | NextInteresting() | NextStop():
+            return await advance(room, viewer, frame)
         case Fork():
             return await fork(room, frame)
         case Seek():
@@ -365,28 +363,22 @@ async def skip(room: Room, frame: SkipQuestion) -> ServerFrame:
         return Accepted(request=frame.request, branch=room.branch.id, position=room.branch.last_position)
 
 
-async def advance_steps(room: Room, request: int, count: int) -> ServerFrame:
-    """Pause playback and advance the active branch by `count` steps."""
+async def advance(room: Room, viewer: Viewer, frame: StepOn | NextInteresting | NextStop) -> ServerFrame:
+    """Pause playback and advance the active branch: by some steps, to an interesting one, or to a stop."""
+    if isinstance(frame, NextStop):
+        # It may deliver messages, which are actions.
+        _check_rate(room, viewer)
     check_question(room)
     room.clock.pause()
     async with room.writing():
-        await count_steps(room, count)
-        return Accepted(request=request, branch=room.branch.id, position=room.branch.last_position)
-
-
-async def next_interesting(room: Room, request: int) -> ServerFrame:
-    """Advance to the next interesting step, or until the look-ahead limit is reached."""
-    check_question(room)
-    room.clock.pause()
-    async with room.writing():
-        check_due(room)
-        await _look_ahead(room)
-        return Accepted(request=request, branch=room.branch.id, position=room.branch.last_position)
-
-
-async def _look_ahead(room: Room) -> None:
-    farthest = room.branch.last_position + LOOK_AHEAD_STEPS
-    await room.run(room.branch.now_us + LOOK_AHEAD_US, lambda step: step.interesting or step.position >= farthest)
+        match frame:
+            case StepOn():
+                await count_steps(room, frame.count)
+            case NextInteresting():
+                await look_ahead(room, lambda step: step.interesting)
+            case NextStop():
+                await step_to_stop(room, frame.topic)
+        return Accepted(request=frame.request, branch=room.branch.id, position=room.branch.last_position)
 
 
 async def select_branch(room: Room, frame: SelectBranch) -> None:

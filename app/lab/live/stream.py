@@ -17,6 +17,7 @@ from app.lab.live.commits import Commits
 from app.lab.live.disks import with_disk_changes
 from app.lab.live.event_texts import action_document, described_step
 from app.lab.live.lamps import lamps_field
+from raft_core.analysis.facts.stops import list_topics
 from raft_core.analysis.status.history import StatusHistory
 from raft_core.check import Finding
 from raft_core.metrics import reading_document
@@ -327,6 +328,8 @@ class Stream:
                 document["status"] = status
             if step.cause.intervention and (action := action_document(session.timeline, branch, position)):
                 document["action"] = action
+            if (topics := list_topics(worlds[number - 1], step, world)) is not None:
+                document["stop"] = topics
             delta = self._writer.delta(world, found.get(position, []), verdicts.get(position))
             document["delta"] = with_disk_changes(delta, worlds[number - 1], world)
             if committed := self.commits.change(position, checks):

@@ -23,6 +23,7 @@ from app.lab.offline.render import Progress
 from app.lab.offline.service_log import page_of_service
 from app.learning.explain.sentences import headline
 from raft_core import ENGINE_VERSION
+from raft_core.analysis.facts.stops import list_topics
 from raft_core.analysis.status.history import StatusHistory
 from raft_core.check import Checks
 from raft_core.check.finding import named_entries
@@ -191,8 +192,12 @@ def render_log(observed: Observed, title: str, progress: Progress | None = None)
     is_played = any(_played(line.note) for line in observed.lines[:1])
     pending: list[dict[str, Any]] = []
     decisions: list[Row] = []
+    before = start
     for seen in observed.play():
         document = described_step(seen.step, seen.world, ())
+        if (topics := list_topics(before, seen.step, seen.world)) is not None:
+            document["stop"] = topics
+        before = seen.world
         delta = writer.delta(seen.world, seen.found, None)
         if changed := clients.changes(seen.line.note):
             delta["clients"] = changed

@@ -886,6 +886,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  *   {type: "pause"} |
  *   {type: "step", count: number} |
  *   {type: "next_interesting"} |
+ *   {type: "next_stop", topic: string} |
  *   {type: "select_branch", branch: string} |
  *   {type: "fork", branch: string, position: number} |
  *   {type: "rename_branch", branch: string, name: string} |
@@ -910,7 +911,7 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  */
 
 /** The types of the frames that need a `request` number, which the reply repeats. */
-export const NUMBERED = new Set(["intervene", "act", "restart_step", "open_step", "skip_question", "step", "next_interesting", "fork", "seek", "explain", "find_decision", "preview", "what_if", "diagnose", "judge_goal", "find_near_miss", "sweep", "preview_move", "move_action", "answer", "find_break", "sync"]);
+export const NUMBERED = new Set(["intervene", "act", "restart_step", "open_step", "skip_question", "step", "next_interesting", "next_stop", "fork", "seek", "explain", "find_decision", "preview", "what_if", "diagnose", "judge_goal", "find_near_miss", "sweep", "preview_move", "move_action", "answer", "find_break", "sync"]);
 
 /** The verbs of Raft script that disturb no lesson. */
 export const HARMLESS_VERBS = new Set(["client", "deliver", "heartbeat"]);

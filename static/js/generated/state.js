@@ -638,6 +638,8 @@
  * One step. The first step after each interval has a reading of the metrics, and a sample for the dashboard.
  *
  * At the speed Auto, playback takes a `rest` after the step, and then runs no faster than `max_speed` until the next.
+ * A step that decides or changes something has `stop`, with the topics that it belongs to: "server:S2", "election:8"
+ * or "request:c1:3".
  * @typedef {object} Step
  * @property {number} position
  * @property {number} time_us
@@ -646,6 +648,7 @@
  * @property {Event[]} events
  * @property {Delta} delta
  * @property {StepAction} [action]
+ * @property {string[]} [stop]
  * @property {Reading} [metrics]
  * @property {Sample} [sample]
  * @property {CommitChange} [committed]

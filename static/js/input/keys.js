@@ -251,8 +251,44 @@ function handle(lab, event) {
   return Boolean(action);
 }
 
+/**
+ * Whether the focus is where a pointer has put it. Only a user who moves it with the keyboard expects the focused
+ * element to take the keys that step.
+ */
+let isFocusFromPointer = false;
+
+/**
+ * Return the step that a key asks for, if it must not reach the focused element.
+ * @param {Lab} lab
+ * @param {KeyboardEvent} event
+ * @returns {Action|undefined}
+ */
+function steppingAction(lab, event) {
+  const { key, target } = event;
+  if (!(target instanceof Element) || event.ctrlKey || event.metaKey || event.altKey) return;
+  if (key === "ArrowLeft" || key === "ArrowRight") {
+    return isFocusFromPointer && target.closest(".stage-svg") ? everywhere(lab)[nameOf(event)]() : undefined;
+  }
+  if (key !== "PageDown" && key !== "PageUp") return;
+  // In a lesson, these keys scroll the text.
+  const { lesson, recorded, verbs, timing } = lab.uiState;
+  if ((lesson && !recorded) || verbs || timing || document.querySelector("dialog[open]")) return;
+  if (target.closest(isFocusFromPointer ? ".menu, textarea" : ".menu, textarea, #lesson, #column")) return;
+  return { type: "stop", by: key === "PageDown" ? 1 : -1 };
+}
+
 /** @param {Lab} lab */
 export function listenToKeys(lab) {
+  document.addEventListener("pointerdown", () => (isFocusFromPointer = true), true);
+  document.addEventListener("keydown", (event) => {
+    const isInMenu = event.target instanceof Element && event.target.closest(".menu");
+    if (["Tab", "ArrowUp", "ArrowDown"].includes(event.key) && !isInMenu) isFocusFromPointer = false;
+    const action = shortcutsEnabled() && steppingAction(lab, event);
+    if (!action) return;
+    event.preventDefault();
+    event.stopPropagation();
+    lab.send(action);
+  }, true);
   // Clicks triggered by the keyboard have `detail` 0.
   document.addEventListener("click", ({ detail, target }) => {
     // A menu gives the focus back to the button that opened it.

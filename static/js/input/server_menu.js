@@ -10,6 +10,7 @@ import { nextValue } from "../raft/outcomes.js";
 import { moveScript } from "../raft/partitions.js";
 import { isRemoved } from "../raft/status.js";
 import { roleName } from "../raft/roles.js";
+import { electionTerm, electionTopic, mayFollow, serverTopic } from "../raft/topics.js";
 import { isFreePlay } from "../state/view_model.js";
 import { t } from "../words/translate.js";
 import { isOffered, offersRequests } from "./gestures.js";
@@ -310,11 +311,30 @@ function viewpointItems(id, { viewpoint, recorded }) {
 }
 
 /**
+ * Return the item that makes stepping follow a server, or a candidate's election.
+ * @param {string} id
+ * @param {Server} server
+ * @param {ViewModel} vm
+ * @returns {Item[]}
+ */
+function followItems(id, server, vm) {
+  if (!mayFollow(vm)) return [];
+  const [says, topic] = server.up && server.role.endsWith("candidate")
+    ? [t("Follow its election"), electionTopic(electionTerm(server))]
+    : [t("Follow {id}", { id }), serverTopic(id)];
+  const isOn = vm.followed?.id === topic.id;
+  const action = /** @type {const} */ ({ type: "follow", topic: isOn ? null : topic });
+  return [{ icon: "stepf", says: isOn ? t("Stop following") : says, key: "G", action }];
+}
+
+/**
  * @param {ViewModel} vm
  * @returns {Item[]}
  */
 const whyItems = (vm) =>
-  isFreePlay(vm) ? [{ icon: "help", says: t("Why?"), key: "Y", action: { type: "inspect" } }] : [];
+  isFreePlay(vm) || (vm.role === "control" && (vm.projector || vm.inAssignment?.hasSlide))
+    ? [{ icon: "help", says: t("Why?"), key: "Y", action: { type: "inspect" } }]
+    : [];
 
 /**
  * Return the shortcuts of the two actions that fit a server's state best.
@@ -347,7 +367,7 @@ export function serverMenu(id, vm, state) {
     maintenanceItems(id, server, state),
     [...moves, ...environmentItems(id, state)],
     membershipItems(id, vm, state),
-    [...viewpointItems(id, vm), ...whyItems(vm)],
+    [...followItems(id, server, vm), ...viewpointItems(id, vm), ...whyItems(vm)],
   ];
   const withKeys = (/** @type {string[]} */ keys) =>
     keys.flatMap((key) => groups.flat().filter((item) => item.key === key));
@@ -370,7 +390,7 @@ export function serverMenu(id, vm, state) {
       ...moves.slice(0, 2),
       ...possible(["S"]),
       ...removal,
-      ...withKeys(["O", "Y"]),
+      ...withKeys(["G", "O", "Y"]),
     ],
   };
 }

@@ -48,6 +48,7 @@ import {
 import { keepOtherRun, keepPreview, playOtherRun, showOtherRun } from "./actions/other_run.js";
 import { intervene } from "./actions/interventions.js";
 import {
+  follow,
   hold,
   interesting,
   loadHistory,
@@ -59,11 +60,13 @@ import {
   setSpeed,
   showCause,
   step,
+  stepToStop,
 } from "./actions/playback.js";
 import { diagnose, explain, findBreak, fork, switchBranch, watchHarm } from "./actions/requests.js";
 import { chooseSubject, moveAction, openTiming, playMovedRun, revealBands, showKeptRun } from "./actions/timing.js";
 
-const PLAYBACK = new Set(["play", "pause", "step", "interesting"]);
+const STEPPING = new Set(["step", "interesting", "stop"]);
+const PLAYBACK = new Set(["play", "pause", ...STEPPING]);
 /** These actions open panels that no single server could see. */
 const SHOWS_EVERYTHING = new Set(["tab", "inspect", "view", "compare", "show_break"]);
 /** These actions, like those that move the playhead, are about the user's own run. */
@@ -175,6 +178,8 @@ export function createSend(lab) {
     pause: () => pause(lab),
     step: ({ by }) => step(lab, by),
     interesting: ({ by }) => interesting(lab, by),
+    stop: ({ by }) => stepToStop(lab, by),
+    follow: ({ topic }) => follow(lab, topic),
     speed: ({ value }) => setSpeed(lab, value),
     live: () => playhead.toEdge(),
     branch: ({ branch }) => switchBranch(lab, branch),
@@ -259,7 +264,7 @@ export function createSend(lab) {
   };
   return (action) => {
     const handle = /** @type {(action: any) => void} */ (handlers[action.type]);
-    if (MOVES_PLAYHEAD.has(action.type)) uiState.stepping = action.type === "step" || action.type === "interesting";
+    if (MOVES_PLAYHEAD.has(action.type)) [uiState.stepping, lab.jumpsToStop] = [STEPPING.has(action.type), false];
     // Only a branch has the history that the space-time view draws.
     if (action.type === "view" && action.view !== "ring") keepPreview(lab);
     if (leavesPreview(action)) uiState.otherRun = null;

@@ -111,6 +111,7 @@
  * @property {{branch: string, position: number, intervention: number|undefined}|null} rewound the position that the
  *   last lesson action rewound to, and the position of the last intervention at that time
  * @property {number|null} evidence the position that a question, a goal, Why or Safety linked to
+ * @property {boolean} [jumpsToStop] whether new steps lead to a requested stop, and are not played
  * @property {boolean} undoing whether the next branch comes from an undo
  * @property {number|null} requestedPosition a position requested from the server, shown when it arrives
  * @property {number|null} requestedTime_us a time whose history was requested from the server, shown when it arrives
@@ -129,6 +130,8 @@ export const PAUSED = "paused";
  * may no longer hold.
  */
 export const REFUSAL = "refusal";
+/** The `about` value of the toast that says that stepping has nowhere to go. Stepping or acting again closes it. */
+export const NO_STOP = "no_stop";
 
 /**
  * Send a frame to the source.

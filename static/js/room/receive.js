@@ -10,7 +10,7 @@ import { followOtherRun, receiveOtherRun } from "./actions/other_run.js";
 import { sync } from "./actions/requests.js";
 import { receiveTiming } from "./actions/timing.js";
 import { precedes, withAct } from "./acted.js";
-import { ask, PAUSED, REFUSAL, WAIT } from "./lab.js";
+import { ask, NO_STOP, PAUSED, REFUSAL, WAIT } from "./lab.js";
 import { setPhrases, translate } from "../raft/phrases.js";
 import { citation } from "../raft/citations.js";
 import { isInventing } from "../state/view_model.js";
@@ -116,8 +116,9 @@ function steps(lab, frame) {
   for (const { delta } of frame.steps) translateViolations(delta.violations);
   const fresh = lab.store.addSteps(frame.branch, frame.steps, frame.time_us, frame.quiet_us);
   if (lab.requestedTime_us !== null && playhead.seekTime(lab.requestedTime_us)) lab.requestedTime_us = null;
-  // Skip the steps that happened before this viewer joined.
-  if (playhead.position < lab.joined && playhead.live && !lab.uiState.pace.playing) playhead.toEdge();
+  // Skip the steps that happened before this viewer joined, or on the way to a stop.
+  const skips = playhead.position < lab.joined || lab.jumpsToStop;
+  if (skips && playhead.live && !lab.uiState.pace.playing) playhead.toEdge();
   if (lab.resumeFrom === null) return;
   lab.resumeFrom = null;
   lab.uiState.connection = { state: "open", retry_at_ms: null, caught_up: fresh.length };
@@ -307,6 +308,7 @@ function error(lab, frame) {
   const where = frame.code === "bad_directive" ? frame.where : null;
   // While a question is open, `legal` lists types of frames.
   const legal = frame.code === "question_open" ? null : frame.legal;
+  if (frame.code === "nothing_left") return lab.notify({ says: frame.says, about: NO_STOP });
   if (frame.code === "unknown_step") return lab.notify({ says: frame.says, stays: true });
   reportFailure(lab, frame.request, { says: frame.says, rule: [where, legalWords(legal)].filter(Boolean).join(" ") });
 }
@@ -342,7 +344,7 @@ export function createReceive(lab) {
       if (act) Object.assign(uiState, { actedAt: position, paused: null });
       if (act?.lines) lab.acceptedActions.set(`${branch} ${position}`, act);
       if (act) lab.dismiss(UNDO);
-      if (act || lab.interventions.has(request)) [REFUSAL, PAUSED].forEach((about) => lab.dismiss(about));
+      if (act || lab.interventions.has(request)) [REFUSAL, PAUSED, NO_STOP].forEach((about) => lab.dismiss(about));
       // A line that lets time pass is no move, so it must not dismiss a harm that happens in that time.
       const line = lab.interventions.get(request)?.text;
       if (line && !/^(run|settle|step)\b[^;\n]*$/.test(line)) uiState.movedAt = position;

@@ -34,6 +34,7 @@ const ON_REQUEST = ["timeline", "inspector"];
  * @property {readonly string[]} closed
  * @property {ReadonlySet<string>|null} shown
  * @property {readonly string[]} [pinned] the subjects that the user has pinned
+ * @property {string} [tab]
  * @property {boolean} full
  * @property {boolean} projector
  * @property {unknown} recorded
@@ -67,25 +68,29 @@ function defaultPanels({ shown, full, projector, recorded, view }, needed) {
 
 /**
  * Return the layout of a lesson step on a class's projector. Below the slide, only one view fits beside the cluster:
- * the one that the presenter has opened, or else the step's most important one. The evidence is shown in any case.
+ * the one that the presenter has opened, or else the step's most important one. The evidence is shown in any case, and
+ * so are the logs beside *Why?*.
  * @param {readonly string[]} stepViews
  * @param {readonly string[]} evidence
- * @param {readonly string[]} opened
+ * @param {Arrangement} uiState
  * @returns {Layout}
  */
-function slideLayout(stepViews, evidence, opened) {
+function slideLayout(stepViews, evidence, { opened, tab, shown }) {
   // The picture of majorities has to be tried by hand, so a room gets it only in a step that is about it.
   const views = [...evidence, ...stepViews.filter((view, rank) => view !== "majorities" || rank === 0)];
   const needed = views.map(panelOf);
   const beside = [...opened, ...needed].find((panel) => ["logs", "inspector", "picture"].includes(panel));
   const stage = replacesStage(needed) && !opened.includes("stage") ? null : "stage";
   const open = [beside, stage, needed.find((each) => each === "timeline"), ...evidence.map(panelOf)];
+  const asksWhy = opened.includes("inspector") && tab === "why" && (!shown || shown.has("logs"));
+  if (asksWhy) open.push("logs");
   return {
     optional: [],
     folded: PANELS.filter((panel) => !open.includes(panel)),
     main: beside ?? "stage",
     picture: open.includes("picture") ? views[needed.indexOf("picture")] : null,
     full: false,
+    ...asksWhy && { asksWhy },
   };
 }
 
@@ -154,7 +159,7 @@ function requestedLayout(uiState, state) {
     };
   }
   if (uiState.projector && uiState.inAssignment?.hasSlide && uiState.needs) {
-    return slideLayout(views, needs?.evidence ?? [], opened);
+    return slideLayout(views, needs?.evidence ?? [], uiState);
   }
   const needed = views.map(panelOf);
   const open = defaultPanels(uiState, needed);

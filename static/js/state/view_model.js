@@ -8,6 +8,7 @@
 
 import { pickingOf } from "../raft/picking.js";
 import { nameAuthorsIn } from "../raft/lamps.js";
+import { adoptPaceOf } from "../raft/times.js";
 import { chosenAnswer, decisionOf, shownCause } from "./answers.js";
 import { shownDecision } from "./decision.js";
 import { layoutOf } from "./layout.js";
@@ -28,6 +29,7 @@ import { speedAfter } from "./pacing.js";
  * @property {boolean} full
  * @property {ViewModel["pinned"]} [pinned]
  * @property {boolean} stepping
+ * @property {ViewModel["followed"]} [followed]
  * @property {{id: string, branch: string}|null} paused the lesson action that was paused before it finished
  * @property {number|null} syncRequest the `sync` request that follows the last lesson action, answer or pause, until
  *   its reply arrives
@@ -271,6 +273,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
   const layout = layoutOf(uiState, state);
   const decision = layout.folded.includes("inspector") ? null : decisionOf(answer);
   if (state && layout.picture === "lamps") nameAuthorsIn(state);
+  if (state) adoptPaceOf(state);
   /** @type {ViewModel} */
   const vm = {
     state,
@@ -297,6 +300,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     opened: uiState.opened,
     full: uiState.full && !uiState.projector,
     stepping: uiState.stepping,
+    followed: uiState.followed,
     lessonStep: uiState.needs?.step,
     dashboard: uiState.needs?.dashboard,
     listsEvents: uiState.needs?.views.includes("events"),

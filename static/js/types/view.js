@@ -1,5 +1,7 @@
 // Types of the view model and of the actions that views send. This module has no runtime code.
 
+/** @typedef {{id: string, name: string}} Topic something that stepping follows. The empty ID stands for every stop */
+
 /**
  * @import { Branch, Diagnosis, Goal, Lesson, Question, Replay, Search, Standing, Why } from "../generated/frames.js"
  * @import { State, Step, Violation } from "../generated/state.js"
@@ -92,6 +94,7 @@
  * @property {string[]} folded those of them that are closed
  * @property {string} main the step's most important panel
  * @property {string|null} picture the name of the step's picture
+ * @property {boolean} [asksWhy] whether a lecture's projector shows *Why?* below the logs
  * @property {boolean} [keepsLogs] whether the logs must stay on the screen for their columns of voters
  * @property {boolean} full whether the expert's full view is on
  */
@@ -150,6 +153,7 @@
  * @property {Layout} [layout]
  * @property {boolean} [full] the expert's full view, with every panel and control
  * @property {boolean} [stepping] the user has moved the playhead by a single event
+ * @property {Topic|null} [followed] what stepping follows
  * @property {readonly string[]} [opened] the panels that the user has opened in this lesson step
  * @property {import("../generated/frames.js").StepFigure[]} [figures] the figures that the run has reached
  * @property {import("../generated/frames.js").StepFigure|null} [figure] the figure that the picture shows
@@ -310,6 +314,7 @@
  *   {type: "select", selection: Selection|null} | {type: "hover", selection: Selection|null} |
  *   {type: "seek", position: number, evidence?: boolean} | {type: "seek_time", time_us: number} | {type: "play"} |
  *   {type: "pause"} | {type: "step", by: 1|-1} | {type: "interesting", by: 1|-1} |
+ *   {type: "stop", by: 1|-1} | {type: "follow", topic: Topic|null} |
  *   {type: "speed", value: number|"auto"} | {type: "live"} | {type: "branch", branch: string} |
  *   {type: "rename", branch: string, name: string} | {type: "fork", position?: number} | {type: "undo"} |
  *   {type: "read", step: string, turned: boolean} | {type: "tab", tab: Tab} |

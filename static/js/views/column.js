@@ -68,6 +68,7 @@ export function createColumn(column) {
       // Until the step is known, keep the layout that the page was served with.
       if (!layout || !state || (lesson && !targets && document.body.id !== "compact")) return;
       showLayout(layout);
+      setData(document.body, "why", layout.asksWhy ? "asked" : null);
       setData(document.body, "subjects", subjects?.join(" ") || null);
       setData(document.body, "evidence", evidence?.map(panelOf).join(" ") || null);
       setData(document.body, "lesson", lesson || recorded || failedTest ? null : "none");

@@ -18,6 +18,8 @@ const SWITCHES = { stage: t("Show the cluster"), logs: t("Show the logs") };
 const ROW = { min: 19, good: 27, figure: 34, max: 46 };
 /** The height of the logs without their rows, and what the columns of voters and the Logs tab's controls add to it. */
 const [LOGS_FRAME, VOTERS_HEAD, LOGS_CONTROLS] = [48, 34, 44];
+/** The heights of the stage and of the panel, if the logs are between them. */
+const [SHARED_STAGE, SHARED_PANEL] = [{ min: 235, good: 330 }, { min: 150, good: 280 }];
 /** The area that the notes of a figure cover if they find no place in it. */
 const NOTES_AREA = 22_000;
 /** The subjects that are small enough for a low stage. */
@@ -66,7 +68,7 @@ function wantedViews(vm, isTextWhole) {
     ...vm.figure ? evidence : [],
     // The context of a figure gives way to its evidence, unless it is the cluster.
     ...vm.figure && evidence.length > 0 && main !== "stage" ? [] : [main],
-    ...keepsLogs || vm.lesson === null ? ["logs"] : [],
+    ...keepsLogs || vm.lesson === null || (vm.stepping && open.includes("logs")) ? ["logs"] : [],
     ...picture === "lamps" ? ["picture"] : [],
     // Values are drawn only on the stage.
     ...vm.figure && vm.subjects?.includes("values") ? ["stage"] : [],
@@ -119,13 +121,19 @@ function shareWithText(vm, asked) {
 
 /**
  * Return the shares for the other tabs. The panel has room for all logs, whichever it shows, so that no server moves.
+ * Decisions are drawn on the logs, so the picture has them too beside *Why?* and while the user steps.
  * @param {ViewModel} vm
  */
 function shareWithPanel(vm) {
   const height = (/** @type {number} */ row) => logsFrame(vm) + LOGS_CONTROLS + row * countRows(vm);
   const text = windowIs("split") ? { min: 0, good: 0 } : { min: height(ROW.min), good: height(ROW.good + 4) };
   const stage = { view: "stage", isNeeded: true, min: 230, good: vm.view === "spacetime" ? 520 : 450 };
-  return shareArea([stage], { ...measureArea(), text });
+  const { panel } = document.body.dataset;
+  const hasLogs = panel !== "logs" && !vm.side && vm.view !== "spacetime" && (!vm.shown || vm.shown.has("logs"));
+  if (!hasLogs || (panel !== "why" && !vm.stepping)) return shareArea([stage], { ...measureArea(), text });
+  const views = [{ ...stage, ...SHARED_STAGE }, { view: "logs", isNeeded: true, ...sizesOf("logs", vm) }];
+  const area = { ...measureArea(), text: windowIs("split") ? text : SHARED_PANEL };
+  return { ...shareArea(panel === "why" ? views.toReversed() : views, area), missing: undefined };
 }
 
 /**
@@ -180,7 +188,7 @@ export function createPictureArea() {
     const { panel, asks, code, standing } = body.dataset;
     const key = JSON.stringify([
       [innerWidth, innerHeight, document.documentElement.dataset.window, panel, asks, code, standing],
-      [vm.layout, vm.evidence, vm.subjects, vm.side, vm.view, [...vm.shown ?? []], countRows(vm)],
+      [vm.layout, vm.evidence, vm.subjects, vm.side, vm.view, vm.stepping, [...vm.shown ?? []], countRows(vm)],
     ]);
     const now = `${vm.lessonStep} ${Boolean(vm.figure)}`;
     if (now !== step) asked = null;

@@ -50,6 +50,7 @@ LEGAL: list[dict[str, Any]] = [
     {"type": "pause"},
     {"type": "step", "request": 2, "count": 1},
     {"type": "next_interesting", "request": 3},
+    {"type": "next_stop", "request": 3, "topic": "server:S2"},
     {"type": "select_branch", "branch": "A"},
     {"type": "restart_step", "request": 8, "step": 2},
     {"type": "open_step", "request": 8, "step": "longest"},

@@ -68,7 +68,7 @@ def test_an_offline_page_has_the_band_and_the_repeat(page, server, tmp_path):
     expect(lab.cell("S2", "x=1 #1 again", "applied, a retry of the request at index 2")).to_be_visible()
 
 
-def test_match_index_and_next_index_appear_only_for_a_selected_leader(page, server):
+def test_without_a_repair_match_index_and_next_index_appear_only_for_a_selected_leader(page, server):
     lab = Lab(page).enter(server.url, LEADING)
     marks = lab.logs.locator(".mk.next:visible")
     lab.logs.get_by_role("rowheader", name=re.compile("^S2")).click()

@@ -107,6 +107,10 @@ def test_a_session_is_played_from_a_file(story: Path, new_context: NewContext, t
     lab.expect_event(2)
     keys.press("ArrowLeft")
     lab.expect_event(1)
+    keys.press("PageDown")
+    expect(lab.headline).to_contain_text("voted for")
+    keys.press("PageUp")
+    lab.expect_event(1)
 
     # seek
     box = alone.slider.bounding_box()

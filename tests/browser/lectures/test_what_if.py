@@ -94,3 +94,9 @@ def test_a_presenter_jumps_skips_a_vote_tries_something_and_looks_back(new_conte
             assert [figure_faults(page, step) for page in hall.pages] == [[], [], []]
             expect(lab.lesson.locator(".disturbed")).to_be_hidden()
         expect(Lab(hall.phone).lesson).to_contain_text("You were right")
+
+        wall = Lab(hall.projector)
+        wall.server("S2").click()
+        hall.projector.get_by_role("menuitem", name="Why?").click()
+        expect(wall.inspector.get_by_role("tabpanel")).to_be_in_viewport()
+        expect(wall.logs).to_be_in_viewport(ratio=0.99)

@@ -2,7 +2,7 @@
 
 /** @import { Lab } from "../lab.js" */
 
-import { ask } from "../lab.js";
+import { ask, NO_STOP } from "../lab.js";
 import { shownCause } from "../../state/answers.js";
 import { isAheadOfWhatIf, openQuestion } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
@@ -151,12 +151,60 @@ export function release(lab, stays = false) {
  */
 export function step(lab, by) {
   const { playhead } = lab;
+  if (lab.uiState.followed) return stepToStop(lab, by);
   // Stepping forward while live advances the run, even if the display is still catching up.
   const position = (by > 0 && playhead.live ? playhead.edge.position : playhead.target) + by;
   if (position < 0) return lab.notify({ says: t("This is the start of the run.") });
   if (position <= playhead.edge.position) return seek(lab, position, true);
+  if (isWhiteboard(lab)) return stepToStop(lab, by);
   playhead.toEdge();
   if (mayAdvance(lab)) sendOrNotify(lab, { type: "step", count: 1 });
+}
+
+/**
+ * Return whether nothing happens by itself at the end of the user's own run.
+ * @param {Lab} lab
+ */
+function isWhiteboard({ store, playhead, uiState }) {
+  const settings = store.stateAt(playhead.branch, playhead.edge.position)?.settings;
+  return !uiState.lesson && !uiState.verbs && settings?.network === "manual" && settings.timers === "manual";
+}
+
+/**
+ * Go to the previous or next step that changes something, among those that are followed.
+ * @param {Lab} lab
+ * @param {1|-1} by
+ */
+export function stepToStop(lab, by) {
+  const { playhead, store, uiState } = lab;
+  const topic = uiState.followed?.id ?? "";
+  const from = by > 0 && playhead.live ? playhead.edge.position : playhead.target;
+  const stops = store.stepsOf(playhead.branch).filter(({ stop }) => stop && (!topic || stop.includes(topic)));
+  const found = by > 0 ? stops.find((one) => one.position > from) : stops.findLast((one) => one.position < from);
+  lab.dismiss(NO_STOP);
+  if (found) return seek(lab, found.position);
+  if (by < 0 && topic) {
+    return lab.notify({ says: t("Nothing earlier happens to what you're following."), about: NO_STOP });
+  }
+  if (by < 0) return from > 0 ? seek(lab, 0) : lab.notify({ says: t("This is the start of the run."), about: NO_STOP });
+  if (!mayAdvance(lab)) return;
+  playhead.toEdge();
+  lab.jumpsToStop = true;
+  sendOrNotify(lab, { type: "next_stop", topic });
+}
+
+/**
+ * Choose what stepping follows, and pause the run so that it can be stepped through.
+ * @param {Lab} lab
+ * @param {import("../../types/view.js").Topic|null} topic
+ */
+export function follow(lab, topic) {
+  const { uiState, playhead } = lab;
+  uiState.followed = topic;
+  lab.dismiss(NO_STOP);
+  if (!topic) return;
+  if (lab.heldFor) release(lab, true);
+  if (playhead.replaying || (uiState.pace.playing && uiState.role === "control")) pause(lab);
 }
 
 /**

@@ -9,7 +9,7 @@ import { windowIs } from "../../page/window.js";
 import { unbroken } from "../../raft/commands.js";
 import { mayMove } from "../../state/timing.js";
 import { isVoting } from "../../state/view_model.js";
-import { seconds } from "../../words/numbers.js";
+import { runSeconds, timeDecimals } from "../../raft/times.js";
 import { t, tc } from "../../words/translate.js";
 import { countUpTo } from "../fold.js";
 import { timingLink } from "../timing/link.js";
@@ -106,7 +106,19 @@ export class EventList {
     const current = pressed ?? all[past - 1];
     const isPartial = !isWithheld && !vm.isLoading && vm.steps.length < (vm.steps.at(-1)?.position ?? 0);
     const repeats = lines.map(({ count, elections }) => count + (elections?.last ?? "")).join();
-    const inputs = [current, pressed, all, lines.at(-1), from, total, repeats, isPartial, isWithheld, vm.role];
+    const inputs = [
+      current,
+      pressed,
+      all,
+      lines.at(-1),
+      from,
+      total,
+      repeats,
+      isPartial,
+      isWithheld,
+      vm.role,
+      timeDecimals(),
+    ];
     if (inputs.every((input, at) => input === this.#inputs[at])) return;
     this.#inputs = inputs;
     const actions = lines.filter(({ kind, step }) => kind === "action" && step.position <= vm.position);
@@ -151,7 +163,7 @@ export class EventList {
       <li data-kind="${line.kind}" ?data-later="${isLater}" ?data-pressed="${isPressed}">
         <button type="button" class="event-line" tabindex="${line === current ? 0 : -1}"
           aria-current="${line === current && !isLater && "step"}" @click="${press}">
-          <span class="num">${t("{seconds} s", { seconds: seconds(time_us, 1) })}</span>${" "}
+          <span class="num">${t("{seconds} s", { seconds: runSeconds(time_us) })}</span>${" "}
           <span>${unbroken(textOf(line))}${isLater && html`<span class="vh">${" "}${t("(later)")}</span>`}</span>
         </button>
         ${isPressed && drawLineButtons(line, vm, this.send)}

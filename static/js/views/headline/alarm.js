@@ -13,7 +13,7 @@ import { statusOf } from "../../raft/status.js";
 import { isStalled } from "../../state/diagnosis.js";
 import { findingOf, hasHarm, keepsHarm, verdictOf } from "../../state/verdict.js";
 import { isFreePlay, isInventing, usesPlainWords } from "../../state/view_model.js";
-import { seconds } from "../../words/numbers.js";
+import { runSeconds } from "../../raft/times.js";
 import { t } from "../../words/translate.js";
 import { earlierStepsEnd } from "../figure/contents.js";
 import { currentHarm, incompleteLeaders } from "../harm.js";
@@ -29,7 +29,7 @@ export function describeVerdict(vm, verdict) {
   if (client) {
     const [now, then] = [vm.state, vm.stateAt?.(position)].map((state) => state && harmTo(state, verdict)?.says);
     return now ??
-      t("At {seconds} s: {says}", { seconds: seconds(time_us, 1), says: then ?? t("A client got a wrong answer.") });
+      t("At {seconds} s: {says}", { seconds: runSeconds(time_us), says: then ?? t("A client got a wrong answer.") });
   }
   // The finding names the first entry that the leader lacks, which is often a no-op.
   const { id, write } = incompleteLeaders(vm).find(({ write }) => write) ?? {};

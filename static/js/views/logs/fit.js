@@ -90,7 +90,8 @@ export function contentKey(root, matrix) {
   const columns = root.style.getPropertyValue("--voter-columns");
   const [header, paragraphs] = [Math.max(...lengths(".mx-g[data-server]")), lengths(":scope > p")];
   const modes = ["about-terms", "in-figure"].map((name) => root.classList.contains(name));
-  return String([matrix.childElementCount, columns, modes, header, paragraphs]);
+  const repairs = matrix.querySelectorAll(".repaired").length;
+  return String([matrix.childElementCount, repairs, columns, modes, header, paragraphs]);
 }
 
 /**

@@ -18,8 +18,9 @@ import { markTargets, pointedEntries } from "../pointing.js";
 import { bandOf, bandWordings, committedEnd, createBandHead, firstDoubleCommit, rowBand } from "./band.js";
 import { createBar } from "./bar.js";
 import { createMap } from "./map.js";
-import { columnsOf, committedAt, entryAt, firstIndex, isCommitted, lastIndex } from "./model.js";
+import { columnsOf, committedAt, currentLeader, entryAt, firstIndex, isCommitted, lastIndex } from "./model.js";
 import { carried, hoveredServer, incoming, moveBy, preview, progressShown } from "./places.js";
+import { listRepairs } from "./repairs.js";
 import { pickableIn } from "../../raft/picking.js";
 import { notesOf, placeNotes } from "./notes.js";
 import { columnOf, createRow } from "./row.js";
@@ -505,9 +506,11 @@ class LogMatrix {
       isPaused: !vm.playing,
       doubleCommit: committed && !asked ? firstDoubleCommit(state, committed) : null,
     };
+    const repairs = listRepairs(vm, state);
     const rows = servers.map((id, order) => ({
       ...this.#rowProps(vm, state, { id, order, animates, active }),
       ...shared,
+      ...repairs.includes(id) && { marksOf: currentLeader(state), isRepaired: true },
       broken: lost[id] && (asked || hasTrace) ? { ...lost[id], doomed: [] } : lost[id],
       band: committed &&
         (isHarmOver

@@ -1,7 +1,7 @@
 // Keyboard navigation and hover details for the log matrix.
 
 import { hidesCounts } from "../../state/view_model.js";
-import { seconds } from "../../words/numbers.js";
+import { runSeconds } from "../../raft/times.js";
 import { t } from "../../words/translate.js";
 import { meaningOf } from "./captions.js";
 import { committedAt, currentLeader, holders, isCommitted, lastIndex } from "./model.js";
@@ -76,7 +76,7 @@ export function preview(vm, state, { server, entry }) {
   if (!isCommitted(state, entry)) return t("{entry}, not known to be committed", { entry: line });
   const step = committedAt(vm.steps, entry.index, vm.position);
   return step
-    ? t("{entry}, committed at {seconds} s", { entry: line, seconds: seconds(step.time_us, 1) })
+    ? t("{entry}, committed at {seconds} s", { entry: line, seconds: runSeconds(step.time_us) })
     : t("{entry}, committed", { entry: line });
 }
 

@@ -56,6 +56,7 @@ const SNAPSHOT_FRAME_PX = 8;
  * @property {boolean} marksConflicts whether to mark the entries that conflict with the leader's or will be overwritten
  * @property {number|null} [doubleCommit] the first index at which two different entries were committed
  * @property {string|null} marksOf the leader whose matchIndex and nextIndex are shown
+ * @property {boolean} [isRepaired] whether those two are written out below the row
  * @property {boolean} isRemoteView whether the row shows only what another server knows of this one
  * @property {number} [commitBefore] the server's commitIndex when the step of a figure began
  * @property {boolean} isPaused
@@ -81,6 +82,7 @@ export function createRow(id) {
   const front = mark("front", false);
   const match = mark("mk match", true);
   const next = mark("mk next", true);
+  const indices = el("span", { class: "mx-progress", role: "gridcell", hidden: true });
   const band = mark("mx-band", true);
   const note = mark("conf-note", true);
   note.append(el("span"));
@@ -96,6 +98,7 @@ export function createRow(id) {
     front,
     match,
     next,
+    indices,
     note,
   );
   /** @type {Map<number, RenderedCell>} */
@@ -104,7 +107,7 @@ export function createRow(id) {
   let ghosts = [];
   /** @type {RowProps|null} */
   let shown = null;
-  const parts = { node, header, band, front, match, next, note, snap };
+  const parts = { node, header, band, front, match, next, indices, note, snap };
 
   return {
     node,
@@ -138,7 +141,7 @@ function isSame(a, b) {
     progressOf(a)?.next_index === progressOf(b)?.next_index && a.columns.base === b.columns.base &&
     a.band?.end === b.band?.end && a.band?.differsFrom === b.band?.differsFrom && a.repeats === b.repeats &&
     a.doubleCommit === b.doubleCommit && a.filledTo === b.filledTo &&
-    a.isRemoteView === b.isRemoteView &&
+    a.isRemoteView === b.isRemoteView && a.isRepaired === b.isRepaired &&
     a.columns.leader === b.columns.leader && a.marksConflicts === b.marksConflicts &&
     a.state.violations.length === b.state.violations.length && a.first === b.first &&
     a.last === b.last && a.size === b.size && String(a.whole) === String(b.whole) &&
@@ -163,7 +166,7 @@ function looksSame(a, b) {
 
 /**
  * @typedef {{node: HTMLElement, header: HTMLElement, band: HTMLElement, front: HTMLElement, match: HTMLElement,
- *   next: HTMLElement, note: HTMLElement, snap: HTMLElement}} Parts
+ *   next: HTMLElement, indices: HTMLElement, note: HTMLElement, snap: HTMLElement}} Parts
  */
 
 /**
@@ -401,6 +404,9 @@ function updateMarks(parts, props) {
   const progress = props.isRemoteView ? undefined : progressOf(props);
   setHidden(parts.match, !progress || progress.match_index <= base);
   setHidden(parts.next, !progress || progress.next_index <= base);
+  const isWritten = Boolean(progress && props.isRepaired);
+  parts.node.classList.toggle("repaired", isWritten);
+  setHidden(parts.indices, !isWritten);
   if (!leader || !progress) return;
   const { match_index, next_index } = progress;
   const ink = termClass(props.state.servers[leader].term);
@@ -410,6 +416,15 @@ function updateMarks(parts, props) {
   setProperty(parts.next, "--c", String(next_index - base - 1));
   setAttribute(parts.match, "title", t("{leader} believes matchIndex = {index}", { leader, index: match_index }));
   setAttribute(parts.next, "title", t("{leader} will send from nextIndex = {index}", { leader, index: next_index }));
+  if (!isWritten) return;
+  // The label extends from its entry toward the side that has more room.
+  const [first, last] = props.whole;
+  const place = Math.max(first, Math.min(last + 1, next_index));
+  const side = place - first > (last - first) / 2 ? "before" : "after";
+  const nextLabel = html`<b class="${side}" .style="--c: ${place - base - 1}" ?data-away="${place !== next_index}">${
+    t("nextIndex")
+  }${" "}${next_index}</b>`;
+  render(html`<span>${t("matchIndex")}${" "}${match_index}</span>${" "}${nextLabel}`, parts.indices);
 }
 
 /**

@@ -1,7 +1,7 @@
 // The timeline's branch lane, and the picker for switching and renaming branches.
 
 import { createJoin } from "../keyed.js";
-import { seconds } from "../../words/numbers.js";
+import { runSeconds } from "../../raft/times.js";
 import { t } from "../../words/translate.js";
 import { el, setAttribute, setHidden, setText } from "../../page/elements.js";
 import { button } from "../../page/buttons.js";
@@ -79,7 +79,7 @@ export function inOrder(branches) {
  * @param {number|null} forked_us
  */
 const branchTitle = (name, forked_us) =>
-  forked_us === null ? name : t("{name}, forked at {seconds} s", { name, seconds: seconds(forked_us, 1) });
+  forked_us === null ? name : t("{name}, forked at {seconds} s", { name, seconds: runSeconds(forked_us) });
 
 export class BranchLane {
   track = el("div", { class: "tr" });
@@ -156,7 +156,7 @@ export class BranchLane {
  * @param {boolean} root
  */
 const describeFork = (forked_us, root) =>
-  root ? t("from the start") : forked_us === null ? "" : t("forked at {seconds} s", { seconds: seconds(forked_us, 1) });
+  root ? t("from the start") : forked_us === null ? "" : t("forked at {seconds} s", { seconds: runSeconds(forked_us) });
 
 /**
  * Create the branch picker: a button with the current branch's name, and a list that opens above it.

@@ -2,7 +2,7 @@
 
 import { createJoin } from "../keyed.js";
 import { FULL_COMMANDS, spellWrite } from "../../raft/commands.js";
-import { seconds } from "../../words/numbers.js";
+import { runSeconds } from "../../raft/times.js";
 import { t, tc } from "../../words/translate.js";
 import { el, setAttribute, setText, svg } from "../../page/elements.js";
 import { termClass } from "../../page/term_hues.js";
@@ -121,9 +121,9 @@ const describeCall = ({ client, operation, from_us }) =>
     ? t("{client}: {operation}, since {seconds} s", {
       client,
       operation: spellWrite(FULL_COMMANDS[operation.op](operation)),
-      seconds: seconds(from_us, 1),
+      seconds: runSeconds(from_us),
     })
-    : t("{client}, since {seconds} s", { client, seconds: seconds(from_us, 1) });
+    : t("{client}, since {seconds} s", { client, seconds: runSeconds(from_us) });
 
 export class LaneDrawing {
   ruler = createLane("", "ruler");
@@ -215,7 +215,7 @@ export class LaneDrawing {
     const left = Math.max(0, axis.x(from_us));
     const width = axis.x(to_us) - left;
     Object.assign(this.#gap.style, { left: `${left}px`, width: `${Math.max(1, width)}px` });
-    const length = t("{seconds} s", { seconds: seconds(to_us - from_us, 1) });
+    const length = t("{seconds} s", { seconds: runSeconds(to_us - from_us) });
     setText(this.#gap, measure(length) <= width ? length : "");
     this.#elections.draw(electionLabels(axis, candidacies.filter((each) => each.time_us <= time_us), measure));
   }
@@ -379,8 +379,8 @@ export function bands(axis, slices, measure) {
 /** @param {{says: string, from_us: number, to_us: number|null}} bar */
 const describeFault = (bar) =>
   bar.to_us === null
-    ? t("{says}, {from} s to now", { says: bar.says, from: seconds(bar.from_us, 1) })
-    : t("{says}, {from} s to {to} s", { says: bar.says, from: seconds(bar.from_us, 1), to: seconds(bar.to_us, 1) });
+    ? t("{says}, {from} s to now", { says: bar.says, from: runSeconds(bar.from_us) })
+    : t("{says}, {from} s to {to} s", { says: bar.says, from: runSeconds(bar.from_us), to: runSeconds(bar.to_us) });
 
 /**
  * @param {Axis} axis

@@ -4,9 +4,11 @@ import { SPEEDS } from "../../input/keys.js";
 import { button, iconButton } from "../../page/buttons.js";
 import { guard, html, icon, mount, render } from "../../page/html.js";
 import { createPopup } from "../../page/popup.js";
+import { timeDecimals } from "../../raft/times.js";
 import { count, seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
 import { createPicker } from "./branches.js";
+import { createFollowing } from "./following.js";
 
 /**
  * @import { Send, ViewModel } from "../../types/view.js"
@@ -91,7 +93,7 @@ const runButtons = ({ branches, compare, live, recorded }, send) => [
 const clock = ({ time_us, layout, position }) =>
   html`
     <span class="clock">
-      <b>${seconds(time_us, layout?.folded.includes("timeline") ? 1 : 3)}</b>
+      <b>${seconds(time_us, Math.max(timeDecimals(), layout?.folded.includes("timeline") ? 1 : 3))}</b>
       <span class="faint">${t("s")}</span>
       <span class="faint ev">${guard([position], () => t("event {position}", { position: count(position) }))}</span>
     </span>
@@ -102,6 +104,7 @@ export function createTransport(send) {
   const start = mount(html`<div class="transport"></div>`);
   const end = mount(html`<div class="transport end"></div>`);
   const picker = createPicker(send);
+  const following = createFollowing(send);
   /** @type {Speed} */
   let speed = "auto";
 
@@ -117,7 +120,7 @@ export function createTransport(send) {
     const reason = vm.inAssignment?.vote?.closes ? t("Waiting for the vote") : t("Waiting for your answer");
     return html`
       <div class="tgroup" role="group" aria-label="${t("Transport")}">${stepButtons(vm, send)}</div>
-      ${speedButton}
+      ${speedButton}${following.node}
       <span class="held" ?hidden="${!vm.held}">${icon("lock")}<span>${reason}</span></span>
     `;
   }
@@ -149,6 +152,7 @@ export function createTransport(send) {
       if (vm.pending) start.setAttribute("aria-busy", "true");
       else start.removeAttribute("aria-busy");
       picker.update(vm, forks);
+      following.update(vm);
       render(
         guard(
           [playing, held, vm.mayPass, live, speed, inAssignment?.follows, inAssignment?.vote?.closes],

@@ -154,7 +154,7 @@ export function forward(situation) {
   const aside = finishAside(known);
   if (aside) return aside;
   const step = steps[at];
-  if (!step) return { kind: "play", says: t("Play or pause"), actions: [{ type: vm.playing ? "pause" : "play" }] };
+  if (!step) return { kind: "play", says: t("Go to the next change"), actions: [{ type: "stop", by: 1 }] };
   if (vm.pending || vm.judged !== vm.branch) return wait();
   // After a restart of the server, the room sends its questions last. Until then, the run does not seem to be held.
   // But in a step that has started again, the question of an earlier vote comes only with its action.
@@ -278,7 +278,7 @@ export function backward({ vm, known, steps, at }) {
   if (problem || asks) return null;
   const results = shownResults(known);
   if (results) return again(results.question);
-  if (!step) return null;
+  if (!step) return { kind: "turn", says: "", actions: [{ type: "stop", by: -1 }] };
   // After the outcome, the run can continue before the lecture's document says that the vote is over.
   const isHeld = vm.held && vm.question?.id === step.question;
   if (isHeld && voting?.closed && voting.question === step.question && vm.live) return again(voting.question);

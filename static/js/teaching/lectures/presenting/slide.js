@@ -9,7 +9,8 @@ import { ruleForm, ruleSummary } from "../../../views/answers/rule_form.js";
 import { Conclusions } from "../../../views/lesson/moments.js";
 import { openingNotice } from "../../../views/lesson/notices.js";
 import { keepEquations } from "../../../views/lesson/reading.js";
-import { count, seconds } from "../../../words/numbers.js";
+import { runSeconds } from "../../../raft/times.js";
+import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
 import { countdown } from "../countdown.js";
 import { stepsOf } from "./script.js";
@@ -128,7 +129,7 @@ function drawToFit(content, body) {
 function statusOf({ head: { voting, asks }, splits }, vm, { isEarlier }, asked) {
   const vote = voting?.question === asked ? voting : null;
   const split = splits.find(({ question }) => question === (asks ?? vote)?.question);
-  if (!asks && !vm.live) return t("Looking back at {seconds} s", { seconds: seconds(vm.time_us, 1) });
+  if (!asks && !vm.live) return t("Looking back at {seconds} s", { seconds: runSeconds(vm.time_us) });
   if (isEarlier) return t("Decided earlier");
   return [
     split?.closed || (!asks && vote?.closed) ? t("Vote closed") : vote?.is_repeated && t("2nd vote"),

@@ -47,6 +47,7 @@ const PAUSED = [
   "pause",
   "step",
   "interesting",
+  "stop",
   "speed",
   "live",
   "latest",

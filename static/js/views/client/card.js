@@ -10,6 +10,7 @@ import { isWaiting, requestScript, UnseenRequests } from "../../input/next_reque
 import { button, iconButton } from "../../page/buttons.js";
 import { html, icon, render } from "../../page/html.js";
 import { nextValue, stepOf } from "../../raft/outcomes.js";
+import { mayFollow, requestTopic } from "../../raft/topics.js";
 import { changeMarker } from "../../state/unchanged.js";
 import { t } from "../../words/translate.js";
 import { placeCard } from "../cards.js";
@@ -164,6 +165,8 @@ class ClientCard {
       vm.subjects,
       vm.pinned,
       vm.figure,
+      vm.playing,
+      vm.followed,
       currentHarm(vm)?.outcome.key,
     ];
     if (now.every((one, i) => one === this.#shown[i])) return;
@@ -187,6 +190,19 @@ class ClientCard {
         </form>
       </div>
     `;
+  }
+
+  /**
+   * Return the button that makes stepping follow the newest request, while a paused run has yet to answer it.
+   * @param {ViewModel} vm
+   * @param {Outcome} [outcome]
+   */
+  #followButton(vm, outcome) {
+    if (outcome?.operation.outcome !== "pending" || vm.playing || vm.lesson || !mayFollow(vm)) return null;
+    const topic = requestTopic(outcome.client, outcome.operation);
+    const isOn = vm.followed?.id === topic.id;
+    const toggle = () => this.send({ type: "follow", topic: isOn ? null : topic });
+    return iconButton("eye", t("Follow this request"), toggle, { look: "cfollow", "aria-pressed": String(isOn) });
   }
 
   #placeForm() {
@@ -216,6 +232,7 @@ class ClientCard {
       <div class="ccard" ?hidden="${!isWanted || clientPresence(vm) !== "drawn"}">
         <b class="ctitle">${icon("laptop")}<span>${t("Client")}</span></b>
         ${outcomes.length > 0 ? list : html`<p class="cnone">${t("No requests yet")}</p>`}
+        ${this.#followButton(vm, outcomes[0])}
         <div class="cbuttons" ?hidden="${!this.#canRequest}">
           ${button(write, (event) => this.#press("put", event.currentTarget), { look: "primary write" })}
           ${button(t("Read"), (event) => this.#press("get", event.currentTarget), { look: "read" })}

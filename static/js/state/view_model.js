@@ -194,6 +194,13 @@ export const usesPlainWords = ({ shown }) => shown?.has("terms") === false;
 export const isInventing = ({ lesson, shown }) => Boolean(lesson?.sheet?.length && shown && !shown.has("tools"));
 
 /**
+ * Return whether the user or a presenter has asked about something.
+ * @param {ViewModel} vm
+ */
+export const hasQuestion = (vm) =>
+  Boolean(vm.selection || vm.isDiagnosing || vm.followedSubject || vm.cause || vm.otherRun);
+
+/**
  * Return whether the user controls the cluster, with no lesson or puzzle that says what to do.
  * @param {Partial<ViewModel>} vm
  */

@@ -9,6 +9,7 @@ import { setData } from "../page/shell.js";
 import { windowIs } from "../page/window.js";
 import { panelOf } from "../state/layout.js";
 import { shareArea } from "../state/picture_area.js";
+import { hasQuestion } from "../state/view_model.js";
 import { t } from "../words/translate.js";
 
 /** The IDs of the views' elements. */
@@ -121,7 +122,7 @@ function shareWithText(vm, asked) {
 
 /**
  * Return the shares for the other tabs. The panel has room for all logs, whichever it shows, so that no server moves.
- * Decisions are drawn on the logs, so the picture has them too beside *Why?* and while the user steps.
+ * Decisions are drawn on the logs, so the picture has them too beside an answer of *Why?*, and while the user steps.
  * @param {ViewModel} vm
  */
 function shareWithPanel(vm) {
@@ -130,10 +131,11 @@ function shareWithPanel(vm) {
   const stage = { view: "stage", isNeeded: true, min: 230, good: vm.view === "spacetime" ? 520 : 450 };
   const { panel } = document.body.dataset;
   const hasLogs = panel !== "logs" && !vm.side && vm.view !== "spacetime" && (!vm.shown || vm.shown.has("logs"));
-  if (!hasLogs || (panel !== "why" && !vm.stepping)) return shareArea([stage], { ...measureArea(), text });
+  const isAnswering = panel === "why" && hasQuestion(vm);
+  if (!hasLogs || !(isAnswering || vm.stepping)) return shareArea([stage], { ...measureArea(), text });
   const views = [{ ...stage, ...SHARED_STAGE }, { view: "logs", isNeeded: true, ...sizesOf("logs", vm) }];
   const area = { ...measureArea(), text: windowIs("split") ? text : SHARED_PANEL };
-  return { ...shareArea(panel === "why" ? views.toReversed() : views, area), missing: undefined };
+  return { ...shareArea(isAnswering ? views.toReversed() : views, area), missing: undefined };
 }
 
 /**
@@ -188,7 +190,17 @@ export function createPictureArea() {
     const { panel, asks, code, standing } = body.dataset;
     const key = JSON.stringify([
       [innerWidth, innerHeight, document.documentElement.dataset.window, panel, asks, code, standing],
-      [vm.layout, vm.evidence, vm.subjects, vm.side, vm.view, vm.stepping, [...vm.shown ?? []], countRows(vm)],
+      [
+        vm.layout,
+        vm.evidence,
+        vm.subjects,
+        vm.side,
+        vm.view,
+        vm.stepping,
+        hasQuestion(vm),
+        [...vm.shown ?? []],
+        countRows(vm),
+      ],
     ]);
     const now = `${vm.lessonStep} ${Boolean(vm.figure)}`;
     if (now !== step) asked = null;

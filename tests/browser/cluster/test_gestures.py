@@ -289,7 +289,7 @@ def test_a_lesson_step_switches_gestures_off(page: Page, limited: Server) -> Non
     page.mouse.move(*away, steps=3)
     stage.lift()
     stage.press(lab.server("S1"))
-    expect(stage.card.get_by_role("menuitem")).to_have_text([re.compile("^As S1 sees it")])
+    expect(stage.card.get_by_role("menuitem")).to_have_text([re.compile("^Follow S1"), re.compile("^As S1 sees it")])
     page.keyboard.press("c")
     page.keyboard.press("Escape")
     expect(stage.card).to_be_hidden()

@@ -215,7 +215,9 @@ def test_a_recording_is_read_only(story: Path, alone: OfflinePage) -> None:
     expect(lab.outcome("x = 1")).to_be_visible()
 
     lab.right_click(leader.id)
-    expect(page.get_by_role("menuitem")).to_have_text([re.compile(f"^As {leader.id} sees it")])
+    expect(page.get_by_role("menuitem")).to_have_text(
+        [re.compile(f"^Follow {leader.id}"), re.compile(f"^As {leader.id} sees it")]
+    )
     page.keyboard.press("Escape")
     lab.server(leader.id).focus()
     for key in ("c", "Shift+C", "i", "e", "p", "t", "s", "Enter", "n", "Shift+H"):

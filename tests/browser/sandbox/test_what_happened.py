@@ -58,7 +58,7 @@ def test_a_watcher_on_a_phone_gets_the_list_first_and_can_load_a_long_run(new_co
     lab = Lab(page).open(f"{server.url}/lab#room={room['room']}&key={room['watch']}")
     page.locator("#panels").get_by_role("button", name="Why").click()
     lines, earlier = lines_in(lab.inspector), lab.inspector.get_by_role("button", name="Show earlier events")
-    expect(lines.filter(has_text="52.6 s")).to_be_visible()
+    expect(lines.filter(has_text="52.600 s")).to_be_visible()
     expect(lines.last).to_be_in_viewport()
     first = lines.filter(has_text="S1 was timed out by hand.")
     while first.count() == 0:

@@ -4,14 +4,9 @@
 
 import { html, icon, mount } from "../../page/html.js";
 import { windowIs } from "../../page/window.js";
+import { hasQuestion } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { EventList, hasEventList } from "./list.js";
-
-/**
- * Return whether the user or a presenter has asked about something.
- * @param {ViewModel} vm
- */
-const hasQuestion = (vm) => Boolean(vm.selection || vm.isDiagnosing || vm.followedSubject || vm.cause || vm.otherRun);
 
 /**
  * Add the list to the Why tab. It comes first where it has no place below the logs, and elsewhere on request.

@@ -22,7 +22,15 @@ _RENAMED: Final = {"source": "from", "target": "to"}
 def step_document(step: Step) -> Document:
     """Serialize a step's position, time, cause and events, without its delta."""
     events: list[Document] = []
+    cause = cause_document(step.cause)
     for event in step.events:
+        # Most events of a run are about messages, so they take the shortest way.
+        if type(event) is MessageSent:
+            events.append({"kind": "MessageSent", "message": message_document(event.number, event.message)})
+            continue
+        if type(event) is MessageDelivered and step.cause.flight is not None and event.number == step.cause.number:
+            events.append({"kind": "MessageDelivered", "message": cause["message"].copy()})
+            continue
         document = event_document(event)
         if "reason" in document and isinstance(document["reason"], Phrase):
             # Include the data that a browser needs to translate the reason.
@@ -32,7 +40,7 @@ def step_document(step: Step) -> Document:
         "position": step.position,
         "time_us": step.time_us,
         "interesting": step.interesting,
-        "cause": cause_document(step.cause),
+        "cause": cause,
         "events": events,
     }
 

@@ -9,7 +9,7 @@ from typing import Final
 from raft_core import event as happened
 from raft_core import messages
 from raft_core.event import Event
-from raft_core.ids import SERVER_NAMES, ServerId
+from raft_core.ids import NOBODY, SERVER_NAMES, ServerId
 from raft_core.log import Log
 from raft_core.machine import Command
 from raft_core.messages import AppendEntries, AppendEntriesReply, Message
@@ -30,22 +30,30 @@ ROUTINE_EVENTS: Final = frozenset(
         happened.WriteCompleted,
     }
 )
+EVENTS_WITHOUT_TOPICS: Final = ROUTINE_EVENTS | {happened.EntriesApplied, happened.TermChanged}
+SERVER_TOPICS: Final = [f"server:{name}" for name in SERVER_NAMES]
 MAX_REQUESTS: Final = 64
 
 
 def list_topics(before: World, step: Step, world: World) -> list[str] | None:
     """Return the topics of the step between two worlds, or None if it is not a stop."""
-    cause = step.cause
-    events = [event for event in step.events if type(event) not in ROUTINE_EVENTS]
-    message = cause.flight.message if cause.flight is not None else None
-    if not events and not (_has_effect(message, before, world) if message else cause.intervention):
+    cause, flight = step.cause, step.cause.flight
+    # This runs for every step of playback, and most are heartbeats.
+    if ROUTINE_EVENTS.issuperset(map(type, step.events)) and (
+        cause.intervention is None if flight is None else not _has_effect(flight.message, before, world)
+    ):
         return None
-    topics = [f"server:{SERVER_NAMES[server]}" for server in sorted(_list_servers(step, events, message))]
-    if message is not None:
-        topics += _list_message_topics(message, before, world)
-    for event in events:
-        topics += _list_event_topics(event, before, world)
-    return list(dict.fromkeys(topics))
+    if flight is None:
+        topics = [SERVER_TOPICS[server] for server in _list_servers(step)]
+    else:
+        message = flight.message
+        topics = [SERVER_TOPICS[message.source], SERVER_TOPICS[message.target]]
+        if type(message) is not AppendEntries:
+            topics += _list_message_topics(message, before, world)
+    for event in step.events:
+        if type(event) not in EVENTS_WITHOUT_TOPICS:
+            topics += [topic for topic in _list_event_topics(event, before, world) if topic not in topics]
+    return topics
 
 
 def is_stop(before: World, step: Step, world: World, topic: str = "") -> bool:
@@ -56,14 +64,18 @@ def is_stop(before: World, step: Step, world: World, topic: str = "") -> bool:
 
 def _has_effect(message: Message, before: World, world: World) -> bool:
     """Return whether a message has changed something for which there is no event."""
-    old, new = before.server(message.target).node, world.server(message.target).node
+    earlier, later = before.servers[message.target], world.servers[message.target]
+    if earlier is None or later is None:
+        return False
+    old, new = earlier.node, later.node
     if isinstance(message, AppendEntries):
         return old.leader_id != new.leader_id
     if isinstance(message, AppendEntriesReply):
-        return _has_gone_back(message, old, new) or bool(_list_confirmed_reads(message, old, new))
+        has_gone_back = not message.success and _has_gone_back(message, old, new)
+        return has_gone_back or bool(_list_confirmed_reads(message, old, new))
     is_vote = isinstance(message, (messages.RequestVoteReply, messages.PreVoteReply, messages.ProgramMessage))
     # A server that is down or paused has not read the message.
-    return not is_vote and old is not new and world.server(message.target).runs
+    return not is_vote and old is not new and later.runs
 
 
 def _has_gone_back(reply: AppendEntriesReply, old: Node, new: Node) -> bool:
@@ -87,16 +99,15 @@ def _list_confirmed_reads(reply: AppendEntriesReply, old: Node, new: Node) -> li
     return [read.command for read in old.role.reads if read.round in rounds]
 
 
-def _list_servers(step: Step, events: list[Event], message: Message | None) -> set[ServerId]:
-    """Return the servers that a step is about."""
-    if message is not None:
-        return {message.source, message.target}
+def _list_servers(step: Step) -> list[ServerId]:
+    """Return the servers that a timer, a disk write or an action is about."""
     servers = {step.cause.server}
-    if step.cause.timer == "heartbeat":
-        servers.update(event.message.target for event in step.events if isinstance(event, happened.MessageSent))
-    for event in events:
-        servers.update(getattr(event, field, 0) for field in ("server", "follower", "source", "target"))
-    return servers - {0}
+    for event in step.events:
+        if type(event) not in ROUTINE_EVENTS:
+            servers.update([getattr(event, field, NOBODY) for field in ("server", "follower", "source", "target")])
+        elif step.cause.timer == "heartbeat" and isinstance(event, happened.MessageSent):
+            servers.add(event.message.target)
+    return sorted(servers - {NOBODY})
 
 
 def _list_message_topics(message: Message, before: World, world: World) -> list[str]:

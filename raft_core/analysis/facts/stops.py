@@ -111,7 +111,7 @@ def _list_servers(step: Step) -> list[ServerId]:
 
 
 def _list_message_topics(message: Message, before: World, world: World) -> list[str]:
-    old, new = before.server(message.target).node, world.server(message.target).node
+    old, new = _node_before(message.target, before, world), world.server(message.target).node
     if isinstance(message, AppendEntriesReply):
         topics = [_request(each.client_id, each.serial_number) for each in _list_confirmed_reads(message, old, new)]
         if _has_gone_back(message, old, new):
@@ -135,18 +135,18 @@ def _list_event_topics(event: Event, before: World, world: World) -> list[str]:
     if isinstance(event, happened.CommitAdvanced):
         return _list_requests(_longer_log(event.server, before, world), event.old + 1, event.new, world)
     if isinstance(event, happened.MatchAdvanced):
-        leader = before.server(event.server).node
+        leader = _node_before(event.server, before, world)
         progress = leader.role.progress.get(event.follower) if isinstance(leader.role, Leader) else None
         return _list_requests(leader.log, progress.match_index + 1, event.match_index, world) if progress else []
     if isinstance(event, happened.EntriesTruncated):
-        return _list_requests(before.server(event.server).node.log, event.first_index, event.last_index, world)
-    if isinstance(event, happened.EntriesRejected):
+        return _list_requests(_node_before(event.server, before, world).log, event.first_index, event.last_index, world)
+    if isinstance(event, happened.EntriesRejected) and world.servers[event.leader] is not None:
         log = world.server(event.leader).node.log
         return _list_requests(log, event.prev_log_index + 1, log.last_index, world)
     if isinstance(event, (happened.ElectionStarted, happened.PreVoteStarted, happened.BecameLeader)):
         return [_election(event.term)]
     if isinstance(event, happened.RoleChanged) and event.old == "candidate":
-        return [_election(before.server(event.server).node.current_term)]
+        return [_election(_node_before(event.server, before, world).current_term)]
     if isinstance(event, (happened.ClientInvoked, happened.ReadRegistered, happened.ReadServed)):
         return [_request(event.client, event.serial)]
     if isinstance(event, (happened.ClientRedirected, happened.ClientRetried, happened.ClientCompleted)):
@@ -156,9 +156,14 @@ def _list_event_topics(event: Event, before: World, world: World) -> list[str]:
     return []
 
 
+def _node_before(server: ServerId, before: World, world: World) -> Node:
+    """Return a server's state before a step. In an imported log, a server's first line also creates it."""
+    return (before.servers[server] or world.server(server)).node
+
+
 def _longer_log(server: ServerId, before: World, world: World) -> Log:
     """Return a server's log after a step, or before it if the step has compacted the log."""
-    old, new = before.server(server).node.log, world.server(server).node.log
+    old, new = _node_before(server, before, world).log, world.server(server).node.log
     return old if new.base_index > old.base_index else new
 
 

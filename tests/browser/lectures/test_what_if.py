@@ -99,4 +99,4 @@ def test_a_presenter_jumps_skips_a_vote_tries_something_and_looks_back(new_conte
         wall.server("S2").click()
         hall.projector.get_by_role("menuitem", name="Why?").click()
         expect(wall.inspector.get_by_role("tabpanel")).to_be_in_viewport()
-        expect(wall.logs).to_be_in_viewport(ratio=0.99)
+        expect(wall.logs.get_by_role("rowheader", name="S5")).to_be_in_viewport(ratio=0.99)

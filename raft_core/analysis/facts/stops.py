@@ -143,7 +143,9 @@ def _list_event_topics(event: Event, before: World, world: World) -> list[str]:
     if isinstance(event, happened.EntriesRejected) and world.servers[event.leader] is not None:
         log = world.server(event.leader).node.log
         return _list_requests(log, event.prev_log_index + 1, log.last_index, world)
-    if isinstance(event, (happened.ElectionStarted, happened.PreVoteStarted, happened.BecameLeader)):
+    if isinstance(
+        event, (happened.ElectionStarted, happened.PreVoteStarted, happened.VoteCounted, happened.BecameLeader)
+    ):
         return [_election(event.term)]
     if isinstance(event, happened.RoleChanged) and event.old == "candidate":
         return [_election(_node_before(event.server, before, world).current_term)]

@@ -107,10 +107,10 @@ def test_a_session_is_played_from_a_file(story: Path, new_context: NewContext, t
     lab.expect_event(2)
     keys.press("ArrowLeft")
     lab.expect_event(1)
-    keys.press("PageDown")
-    expect(lab.headline).to_contain_text("voted for")
-    keys.press("PageUp")
-    lab.expect_event(1)
+    # Event 4 is a disk write.
+    for key, position in (("PageDown", 2), ("PageDown", 3), ("PageDown", 5), ("PageUp", 3)):
+        keys.press(key)
+        lab.expect_event(position)
 
     # seek
     box = alone.slider.bounding_box()

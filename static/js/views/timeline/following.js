@@ -55,7 +55,8 @@ export function createFollowing(send) {
     /** @param {ViewModel} vm */
     update(vm) {
       latest = vm;
-      node.toggleAttribute("hidden", !mayFollow(vm));
+      // A run that has not begun has nothing to follow.
+      node.toggleAttribute("hidden", !mayFollow(vm) || (vm.edge.position === 0 && !vm.followed));
       node.classList.toggle("on", Boolean(vm.followed));
       render(guard([vm.followed], () => buttons(vm.followed)), node);
     },

@@ -52,6 +52,7 @@ class LeaseExclusion(Checker):
         """Create the checker for an initial world. Leases are only tracked with leader_stickiness."""
         checker = cls(shared_history, findings)
         checker._listens = world.settings.leader_stickiness
+        checker._term = shared_history.leading[:]
         return checker
 
     def copy(self, shared_history: SharedHistory, findings: Findings) -> "LeaseExclusion":

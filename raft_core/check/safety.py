@@ -23,7 +23,9 @@ class ElectionSafety(Checker):
 
     def __init__(self, shared_history: SharedHistory, findings: Findings) -> None:
         super().__init__(shared_history, findings)
-        self.leader_of: dict[int, ServerId] = {}
+        self.leader_of: dict[int, ServerId] = {
+            term: server for server, term in enumerate(shared_history.leading) if term
+        }
 
     def copy(self, shared_history: SharedHistory, findings: Findings) -> "ElectionSafety":
         twin = ElectionSafety(shared_history, findings)

@@ -19,6 +19,7 @@ from raft_core.event import (
 )
 from raft_core.log import Log
 from raft_core.machine import Command, Machine
+from raft_core.role import LEADER
 from raft_core.sim.world import World
 
 
@@ -77,6 +78,7 @@ class SharedHistory:
             node = server.node
             shared_history.first_configuration = node.snapshot.configuration
             shared_history.max_term = max(shared_history.max_term, node.current_term)
+            shared_history.leading[node.id] = node.current_term if node.role.kind == LEADER else 0
             # By 5.4.2, these entries were committed in the term of the last one.
             log = node.log.whole
             shared_history.extend(log, node.commit_index, log.term_at(node.commit_index))

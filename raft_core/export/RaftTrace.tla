@@ -53,13 +53,13 @@ SafeStep(old, new) ==
 Init ==
   /\ i = 1
   /\ node = [s \in Server |-> Start[s]]
-  /\ role = [s \in Server |-> "Follower"]
+  /\ role = [s \in Server |-> IF s \in StartLeaders THEN "Leader" ELSE "Follower"]
   /\ commit = [s \in Server |-> StartCommit[s]]
   /\ disk = node
   /\ writing = [s \in Server |-> <<>>]
   /\ candidacy = <<>>
   /\ grants = {}
-  /\ leaders = {}
+  /\ leaders = {<<Start[s].term, s>> : s \in StartLeaders}
   /\ written = UNION {{<<k, Start[s].log[k], TermAt(Start[s].log, k - 1)>> : k \in 1..Len(Start[s].log)} : s \in Server}
   /\ proposed = {}
   /\ committed = LET longest == CHOOSE s \in Server : \A other \in Server : StartCommit[other] <= StartCommit[s]

@@ -11,6 +11,7 @@ from raft_core.configuration import Configuration
 from raft_core.event import Event
 from raft_core.ids import ServerId
 from raft_core.node import Node
+from raft_core.role import LEADER
 from raft_core.sim.step import BY_WRITE, Step
 from raft_core.sim.world import World
 
@@ -27,6 +28,7 @@ class TlaWriter:
         self.records: list[Record] = []
         self._start: list[str] = []
         self._commits: list[int] = []
+        self._leaders: list[ServerId] = []
         self._begun: set[tuple[ServerId, int]] = set()
         self._ended: set[tuple[ServerId, int]] = set()
 
@@ -53,6 +55,7 @@ class TlaWriter:
                 "\\* How each server began.",
                 f"Start == <<\n  {(',' + chr(10) + '  ').join(self._start)}>>",
                 f"StartCommit == <<{', '.join(map(str, self._commits))}>>",
+                f"StartLeaders == {{{', '.join(map(str, self._leaders))}}}",
                 "",
                 "\\* What happened.",
                 f"Trace == <<\n  {trace}>>",
@@ -79,6 +82,8 @@ class TlaWriter:
                 f"snap |-> {node.snapshot.index}, confs |-> {{{conf}}}]"
             )
             self._commits.append(node.commit_index)
+            if node.role.kind == LEADER:
+                self._leaders.append(number)
 
     def _finish_write(self, server: ServerId, number: int) -> None:
         if (server, number) not in self._ended:

@@ -7,11 +7,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
 from raft_core.ids import NOBODY, ServerId, server_name
-from raft_core.phrase import Text, Texts
-from raft_core.practice.histories import common_length, log_end
+from raft_core.phrase import Phrase, Text, Texts
+from raft_core.practice.histories import Terms, common_length, log_end
 from raft_core.practice.impossibilities import Place, Proof, Rule, find_proofs
 from raft_core.quorum import majority
 from raft_core.sim.scenario import ServerStart
+from raft_core.sim.starting_leaders import StartingLeaderTexts, find_conflict
 
 
 class StartTexts(Texts):
@@ -86,6 +87,46 @@ def with_empty_servers(starts: Sequence[ServerStart], size: int) -> tuple[Server
     """Fill a cluster up to `size` with servers that have empty logs and are in the highest term."""
     term = max(start.term for start in starts)
     return (*starts, *(ServerStart(server, term) for server in range(len(starts) + 1, size + 1)))
+
+
+def find_false_leaders(starts: Sequence[ServerStart], size: int = 0) -> dict[ServerId, Phrase]:
+    """Return the servers that are marked as leaders and cannot be, each with the reason."""
+    found = {
+        start.server: find_conflict(start, starts) or _why_not_elected(start, starts, max(size, len(starts)))
+        for start in starts
+        if start.leads
+    }
+    return {server: says for server, says in found.items() if says}
+
+
+def infer_led_term(log: Terms, logs: Sequence[Terms]) -> int:
+    """Return the term of a leader for which none is given: the highest in any log, or else the next one."""
+    newest = max(map(log_end, logs))
+    return newest[0] if log and log_end(log) == newest else newest[0] + 1
+
+
+def _why_not_elected(leader: ServerStart, starts: Sequence[ServerStart], size: int) -> Phrase | None:
+    name, term = server_name(leader.server), leader.term
+    for other in starts:
+        holder, shared = server_name(other.server), common_length(other.log, leader.log)
+        if term in other.log[shared:]:
+            index = other.log.index(term, shared) + 1
+            return StartingLeaderTexts.lacks_own_entry(other=holder, index=index, term=term, server=name)
+        if other.term <= term and shared < other.commit <= len(other.log):
+            return StartingLeaderTexts.lacks_committed(other=holder, index=shared + 1, server=name, term=term)
+    count = size - sum(not _may_have_voted(voter, leader) for voter in starts)
+    if count < majority(size):
+        return StartingLeaderTexts.too_few_votes(server=name, needed=majority(size), term=term, count=count)
+    return None
+
+
+def _may_have_voted(voter: ServerStart, leader: ServerStart) -> bool:
+    """Return whether a server may have voted for a leader. A later term leaves no trace of its vote or its log then."""
+    if voter.term != leader.term:
+        return voter.term > leader.term
+    asked_with = tuple(term for term in leader.log if term < leader.term)
+    is_behind = leader.term in voter.log or log_end(voter.log) <= log_end(asked_with)
+    return voter.voted_for in (NOBODY, leader.server) and is_behind
 
 
 def _impossible_logs(proofs: Sequence[Proof]) -> Iterator[Contradiction]:

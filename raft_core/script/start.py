@@ -8,15 +8,17 @@ from raft_core.script.arguments import Arguments
 from raft_core.script.error import ScriptError, shown, unknown_word
 from raft_core.script.settings import differing, settings_of
 from raft_core.script.texts import Expected, Problems, WordKinds
-from raft_core.script.words import Statement, Word
+from raft_core.script.words import END, Statement, Word
 from raft_core.settings import SETTINGS
 from raft_core.sim.scenario import EDITION, ClientStart, Scenario, ServerStart
+from raft_core.sim.starting_leaders import StartingLeaderTexts, find_conflict
 from raft_core.units import format_duration, format_range
 
 MAX_TERM: Final = 1_000_000_000
 MAX_INDEX: Final = 1_000_000
 MAX_SNAPSHOT: Final = 10_000
 SERVER_KEYS: Final = ("term", "voted_for", "snapshot", "log", "commit", "election_timeout")
+SERVER_FLAGS: Final = ("down", "leader")
 CLIENT_KEYS: Final = ("retry", "timeout")
 SERVERS: Final[str] = Expected.servers()
 
@@ -85,7 +87,7 @@ class ScenarioReader:
         server = self._known(words.take(read.SERVER))
         if server in self._starts:
             raise ScriptError(words.verb.place, shown(words.statement.text), Expected.one_server_line())
-        options, down = _server_options(words)
+        options, flags = _server_options(words)
         log = _terms(options["log"]) if "log" in options else ()
         snapshot = _snapshot(options["snapshot"]) if "snapshot" in options else (0, 0)
         if log and log[0] < snapshot[1]:
@@ -111,7 +113,16 @@ class ScenarioReader:
             raise ScriptError(place, shown(raw), Expected.between(first=first, last=last), problem)
         own = options.get("election_timeout")
         timeout = settings_of({"election_timeout": own}).election_timeout if own is not None else None
-        self._starts[server] = ServerStart(server, term, voted_for, log, commit, not down, snapshot, timeout)
+        up, leads = "down" not in flags, "leader" in flags
+        self._starts[server] = ServerStart(server, term, voted_for, log, commit, up, snapshot, timeout, leads)
+        if leads:
+            self._check_leader(self._starts[server], flags["leader"])
+
+    def _check_leader(self, start: ServerStart, word: Word) -> None:
+        if start.server in self._learners:
+            raise ScriptError(word.place, shown(word.raw), END, StartingLeaderTexts.learner(SERVER_NAMES[start.server]))
+        if conflict := find_conflict(start, self._starts.values()):
+            raise ScriptError(word.place, shown(word.raw), END, conflict)
 
     def _client(self, words: Arguments) -> None:
         name = read.client(words.take(read.CLIENT))
@@ -146,27 +157,28 @@ def format_scenario(scenario: Scenario, edition: int = EDITION) -> str:
     return "".join(line + "\n" for line in lines)
 
 
-def _server_options(words: Arguments) -> tuple[dict[str, Word], bool]:
-    """Parse the options of a `server` line, and whether it includes `down`."""
-    down, pairs = False, words.statement
+def _server_options(words: Arguments) -> tuple[dict[str, Word], dict[str, Word]]:
+    """Parse the options and the flags of a `server` line."""
+    pairs = words.statement
+    flags: dict[str, Word] = {}
     kept: list[Word] = pairs.words[:2]
     for word in pairs.words[2:]:
-        if word.raw == "down":
-            if down:
-                raise ScriptError(word.place, shown(word.raw), Expected.once("down"))
-            down = True
+        if word.raw in SERVER_FLAGS:
+            if word.raw in flags:
+                raise ScriptError(word.place, shown(word.raw), Expected.once(word.raw))
+            flags[word.raw] = word
         elif word.key in ("timeout", "priority"):
             legal = ", ".join([f"{key}=" for key in SERVER_KEYS])
             raise ScriptError(word.place, shown(f"{word.key}="), legal, Problems.own_timeout(pairs.words[1].text))
         elif not word.key:
             raise unknown_word(
-                word.place, word.raw, [*[f"{key}=" for key in SERVER_KEYS], "down"], WordKinds.server_key()
+                word.place, word.raw, [*[f"{key}=" for key in SERVER_KEYS], *SERVER_FLAGS], WordKinds.server_key()
             )
         else:
             kept.append(word)
     rest = Arguments(Statement(pairs.line, kept, pairs.start, pairs.end))
     rest.take(read.SERVER)
-    return rest.options(SERVER_KEYS), down
+    return rest.options(SERVER_KEYS), flags
 
 
 def _terms(word: Word) -> tuple[int, ...]:
@@ -204,6 +216,7 @@ def _server_line(start: ServerStart) -> str:
     words += [f"commit={start.commit}"] if start.commit != start.snapshot[0] else []
     words += [f"election_timeout={format_range(start.election_timeout)}"] if start.election_timeout else []
     words += [] if start.up else ["down"]
+    words += ["leader"] if start.leads else []
     return " ".join(words)
 
 

@@ -26,6 +26,8 @@ class ServerStart:
     snapshot: tuple[int, int] = (0, 0)
     election_timeout: Range | None = None
     """The server's own range of election timeouts, or None for the cluster's."""
+    leads: bool = False
+    """Whether it starts as the leader of its term, in which it has then voted for itself."""
 
 
 @dataclass(slots=True, frozen=True)

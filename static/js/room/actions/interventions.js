@@ -3,6 +3,7 @@
 /** @import { Intervention, Lab, Notice } from "../lab.js" */
 /** @import { Action } from "../../types/view.js" */
 
+import { isMove } from "../../input/gestures.js";
 import { t } from "../../words/translate.js";
 import { shownRun } from "../../state/other_run.js";
 import { PAUSED, REFUSAL } from "../lab.js";
@@ -11,6 +12,9 @@ import { mayAct, notifyUnavailable } from "./guards.js";
 
 /** The subject of notices that offer to undo something. Only the newest of them can still be right. */
 export const UNDO = "undo";
+
+/** The verbs that start a new sandbox's run. The others change a link or a server, which may be part of setting up. */
+const STARTING_VERBS = ["timeout", "client"];
 
 /**
  * Send script lines. The room applies those of a gesture at one instant, and any others are sent when it has replied.
@@ -89,12 +93,13 @@ export function continueIntervention(lab, { request, branch, position, followed 
   if (!hasNotice) lab.dismiss(UNDO);
   // A typed line has no place on the screen, and may be the first of several that prepare a run.
   if (!intervention.at) return;
-  if (first === 1 && isNewSandbox(lab)) lab.send({ type: "play" });
-  else if (lab.uiState.challenge) offerToPlay(lab);
+  const isNew = isNewSandbox(lab);
+  if (isNew && first === 1 && isMove(intervention.text, STARTING_VERBS)) lab.send({ type: "play" });
+  else if (isNew || lab.uiState.challenge) offerToPlay(lab);
 }
 
 /**
- * Say once that a challenge's cluster is paused. It does not start by itself, because some moves have to come before a
+ * Say once that a new or a challenge's cluster is paused. It does not start by itself, because some moves have to come before a
  * message arrives.
  * @param {Lab} lab
  */

@@ -1,9 +1,7 @@
-// Share links, and the `cluster` line and timing hint of the setup panel.
+// Share links.
 
 import assert from "node:assert/strict";
 import { BadLink, decodeShareLink, fragmentOf } from "../../static/js/room/share.js";
-import { clusterLine, ownTimeout, sandbox, withOwnTimeout } from "../../static/js/views/side/cluster.js";
-import { TIMINGS } from "../../static/js/generated/settings.js";
 
 Deno.test("a script and position survive a round trip through a link", async () => {
   const script = `cluster S1 S2 S3 seed=7\n${"client c1 put x Ümläut\nrun 200ms\n".repeat(40)}`;
@@ -60,33 +58,4 @@ Deno.test("a link that decompresses beyond the script size limit is damaged", as
   const fragment = await fragmentOf("#".repeat(3_000_000), 2, null);
   assert.ok(fragment.length < 8_000);
   await assert.rejects(decodeShareLink(fragment), BadLink);
-});
-
-Deno.test("the cluster line lists only settings that differ from the preset", () => {
-  const cluster = { ...sandbox(), seed: 7 };
-  assert.equal(clusterLine(cluster), "cluster S1 S2 S3 S4 S5 seed=7 timing=classroom");
-  assert.equal(
-    clusterLine({
-      ...cluster,
-      servers: 3,
-      timing: "lan",
-      ...TIMINGS.lan,
-      heartbeat: 25_000,
-      latency: [0, 1_500_000],
-      loss: 5,
-      on: { ...cluster.on, noop: false, pre_vote: true },
-      snapshot_every: 10,
-    }),
-    "cluster S1 S2 S3 seed=7 latency=0us..1500ms heartbeat=25ms loss=5% pre_vote=on noop=off snapshot_every=10",
-  );
-});
-
-Deno.test("a server's own timeout is added to its line of script, changed and removed", () => {
-  for (const script of ["cluster S1 S2\nrun 1s", "cluster S1 S2\nserver S1 down; server S2 log=1,1 # old\n"]) {
-    const fixed = withOwnTimeout(script, "S2", "170");
-    assert.deepEqual([ownTimeout(fixed, "S1"), ownTimeout(fixed, "S2")], ["", "170ms"]);
-    assert.equal(fixed.match(/server S2/g)?.length, 1);
-    assert.equal(withOwnTimeout(fixed, "S2", "150 - 2 s"), fixed.replace("170ms", "150ms..2s"));
-    assert.equal(withOwnTimeout(fixed, "S2", ""), script);
-  }
 });

@@ -218,11 +218,11 @@ Deno.test("known remarks take effect", () => {
     assert.deepEqual(read(`${first}\nS2: 1 1\nS3: 1`).rows.map((row) => row.up), [false, true, true], first);
   }
   for (const first of ["S1: 1 1 2 (leader)", "Leader (S1): 1 1 2", "S1: 1 1 2 <- leader", "Leader: S1\nS1: 1 1 2"]) {
-    assert.deepEqual(read(`${first}\nS2: 1 1\nS3: 1`).rows[0], createRow([1, 1, 2], { voted_for: "S1" }), first);
+    assert.deepEqual(read(`${first}\nS2: 1 1\nS3: 1`).rows[0], createRow([1, 1, 2], { leads: true }), first);
   }
   assert.deepEqual(
     read("(a) 1 4\nleader for term 8 1 4 6").rows[0],
-    createRow([1, 4, 6], { term: 8, voted_for: "S1" }),
+    createRow([1, 4, 6], { term: 8, leads: true }),
   );
   const expected = createRow([1, 2], { term: 3, commit: 1, voted_for: "S2" });
   assert.deepEqual(read("A: term=3 votedFor=B commitIndex=1 log=[1,2]\nB: 1").rows[0], expected);
@@ -325,7 +325,9 @@ Deno.test("generated layouts give the same logs or a message, and a hole always 
 
 Deno.test("formatted rows are read back", () => {
   const stated = createRow([12], { term: 13, voted_for: "S2", commit: 1, up: false });
-  for (const rows of [[...figure7(), createRow([])], [stated, createRow([], { term: 0 })]]) {
+  for (
+    const rows of [[...figure7(), createRow([])], [stated, createRow([], { term: 0 }), createRow([1], { leads: true })]]
+  ) {
     assert.deepEqual(read(formatLogs(rows)).rows, rows);
   }
 });

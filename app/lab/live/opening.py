@@ -36,6 +36,7 @@ from raft_core.phrase import Phrases
 from raft_core.script import Script, ScriptError, parse
 from raft_core.script.parse import parse_for_lesson
 from raft_core.script.words import MAX_BYTES
+from raft_core.sim.intervention import ChangeLink
 from raft_core.sim.scenario import EDITION, Scenario
 from raft_core.sim.timeline import Timeline
 
@@ -206,7 +207,8 @@ async def _from_script(text: str, edition: int, builder: _Builder) -> Room:
         job = partial(_parse_script, text, edition)
         script = await builder.workers.submit(job) if len(text) > SMALL_SCRIPT else job()
         # A script that only sets up a cluster, as the Set up panel writes it, is still a sandbox.
-        room = builder.sandbox(script.scenario, builder.words(Pages.script() if script.doings else Pages.sandbox()))
+        is_setup = all(isinstance(action, ChangeLink) for action in script.doings)
+        room = builder.sandbox(script.scenario, builder.words(Pages.sandbox() if is_setup else Pages.script()))
     except ValueError as error:
         says = Errors.script_cannot_start().reworded(str(error))
         raise RequestError("bad_script", says, where="script", status=422) from None

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Container, Iterable, Sequence
+from dataclasses import replace
 from typing import Annotated, Final, Self
 
 from fastapi import APIRouter, Request
@@ -13,39 +14,50 @@ from app.common.http.rate_limits import JobLimit
 from app.common.languages import Words
 from app.lab.context import LabContext
 from app.lab.routes.bodies import parse_body
+from app.lab.routes.setups import MAX_SCRIPT
 from raft_core.ids import MAX_SERVERS, NOBODY, SERVER_NAMES, ServerId, server_number
 from raft_core.practice.given_logs.origin import Origin, find_origin
 from raft_core.practice.given_logs.outlook import ElectionOutlook, Safety, find_electable, find_safe
 from raft_core.practice.given_logs.runs import CaptionedRun
-from raft_core.practice.starting_states import Contradiction, find_contradictions, with_empty_servers
-from raft_core.script.start import format_scenario
-from raft_core.settings import Settings, changed
-from raft_core.sim.scenario import Scenario, ServerStart
+from raft_core.practice.starting_states import (
+    Contradiction,
+    find_contradictions,
+    find_false_leaders,
+    infer_led_term,
+    with_empty_servers,
+)
+from raft_core.script.editing import EditableScript, is_whiteboard, with_whiteboard
+from raft_core.sim.scenario import ServerStart
 from raft_core.variant import find
 
 MAX_ENTRIES: Final = 40
 MAX_TERM: Final = 999
-MAX_BODY_BYTES: Final = 16_384
+MAX_BODY_BYTES: Final = 49_152
+DEFAULT_SETUP: Final = "cluster S1 timing=classroom timers=manual"
+"""Its timers wait, so that the learner chooses who starts an election."""
 
 
 class ServerStartRequest(BaseModel):
-    """One server's starting state. `log` has the terms of its entries."""
+    """One server's starting state. `log` has the terms of its entries. Without a `term`, it has the default one."""
 
     model_config = ConfigDict(extra="forbid", strict=True)
 
     log: list[Annotated[int, Field(ge=1, le=MAX_TERM)]] = Field(max_length=MAX_ENTRIES)
-    term: int = Field(ge=0, le=MAX_TERM)
+    term: int | None = Field(None, ge=0, le=MAX_TERM)
     voted_for: str | None = None
     commit: int = Field(0, ge=0, le=MAX_TERM)
     up: bool = True
+    leads: bool = False
 
 
 class StartingState(BaseModel):
-    """The states of S1, S2 and so on, the settings that the editor offers or keeps, and the questions to answer."""
+    """The states of S1, S2 and so on, the script and the settings to start them with, and the questions to answer."""
 
     model_config = ConfigDict(extra="forbid", strict=True)
 
     servers: list[ServerStartRequest] = Field(min_length=1, max_length=MAX_SERVERS)
+    setup: str = Field(DEFAULT_SETUP, max_length=MAX_SCRIPT)
+    whiteboard: bool | None = None
     noop: bool = False
     variant: list[str] = []
     cluster_size: int | None = Field(None, ge=1, le=MAX_SERVERS)
@@ -65,30 +77,41 @@ class StartingState(BaseModel):
         names = SERVER_NAMES[1 : self.size + 1]
         if any(server.voted_for not in (None, *names) for server in self.servers):
             raise ValueError(f"voted_for must be null or one of {', '.join(names)}")
+        EditableScript.read(self.setup)
         self.variant = [find(name).name for name in self.variant]
         return self
 
     def starts(self) -> tuple[ServerStart, ...]:
-        """Return the given states."""
+        """Return the given states. The default term is the highest of any entry or leader."""
+        logs = [tuple(each.log) for each in self.servers]
+        terms = [
+            infer_led_term(log, logs) if each.leads and each.term is None else each.term
+            for each, log in zip(self.servers, logs, strict=True)
+        ]
+        led = [term or 0 for each, term in zip(self.servers, terms, strict=True) if each.leads]
+        default = max([0, *led, *(term for log in logs for term in log)])
         return tuple(
             ServerStart(
                 number,
-                each.term,
-                server_number(each.voted_for) if each.voted_for else NOBODY,
+                default if term is None else term,
+                server_number(each.voted_for) if each.voted_for else number if each.leads and term else NOBODY,
                 tuple(each.log),
                 each.commit,
                 each.up,
+                leads=each.leads,
             )
-            for number, each in enumerate(self.servers, 1)
+            for number, (each, term) in enumerate(zip(self.servers, terms, strict=True), 1)
         )
 
-    def scenario(self) -> Scenario:
-        """Return the scenario. Its timers wait, so that the learner chooses who stands for election."""
-        starts = with_empty_servers(self.starts(), self.size)
-        options = {"timing": "classroom", "timers": "manual", "noop": "on" if self.noop else "off"}
-        options |= {"variant": ",".join(self.variant)} if self.variant else {}
-        settings = changed(Settings(), tuple(options.items()))
-        return Scenario(tuple(start.server for start in starts), (), settings, starts)
+    def script(self, false_leaders: Container[ServerId]) -> str:
+        """Return `setup` with the given states and settings. The false leaders start as followers."""
+        starts = [replace(each, leads=False) if each.server in false_leaders else each for each in self.starts()]
+        script = EditableScript.read(self.setup).with_starts(with_empty_servers(starts, self.size))
+        settings = script.scenario.settings
+        settings = replace(settings, variant=tuple(self.variant) or settings.variant)
+        if self.whiteboard is not None and self.whiteboard != is_whiteboard(settings):
+            settings = with_whiteboard(settings, is_on=self.whiteboard)
+        return script.with_settings(replace(settings, noop=self.noop)).text
 
 
 def starting_states_router(context: LabContext) -> APIRouter:
@@ -108,7 +131,12 @@ def starting_states_router(context: LabContext) -> APIRouter:
             with jobs.admit(request) as address:
                 return await context.workers.for_visitor(address).submit(job, starts, size)
 
-        answer: dict[str, object] = {"script": format_scenario(state.scenario()) if has_script else None}
+        false_leaders = find_false_leaders(starts, size) if has_script else {}
+        answer: dict[str, object] = {
+            "script": state.script(false_leaders) if has_script else None,
+            "terms": [start.term for start in starts],
+            "false_leaders": {SERVER_NAMES[server]: words(says) for server, says in false_leaders.items()},
+        }
         if state.find_run:
             origin = await search(find_origin)
             found = origin.contradictions

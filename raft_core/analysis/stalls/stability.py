@@ -28,7 +28,6 @@ class Stabilities(Texts):
     fixed = Text("Leaders are stable. The timeouts are fixed, so the same server always times out first.")
     fair = Text("Fair: leaders are stable, but votes sometimes split. §5.6 recommends a factor of ten.")
     steady = Text("Steady: leaders are stable, and votes rarely split.")
-    bad_timeout = Text("{server}'s timeout must be a time above zero, such as 170ms, or a range, such as 2s..3s.")
     ratio = Text("A round of messages takes about {duration}; the shortest timeout is {ratio} times that.")
 
 

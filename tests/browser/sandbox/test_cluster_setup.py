@@ -66,6 +66,44 @@ def test_the_form_builds_a_script_and_rates_its_timing(lab: Lab) -> None:
     expect(lab.stage.get_by_text("PreVote on")).to_be_visible()
 
 
+def test_a_question_about_delays_and_timeouts_is_set_up_by_clicking(lab: Lab) -> None:
+    page, before = lab.page, lab.page.url
+    set_up(lab)
+    page.get_by_role("combobox", name="Pace").select_option("lan")
+    page.get_by_role("button", name="Choose the logs and the leader").click()
+    page.get_by_role("button", name="Remove the last server").click()
+    page.get_by_role("checkbox", name="S1 is the leader").check()
+    page.get_by_role("button", name="Use these logs").click()
+    expect(page.get_by_text("S1 leads term 1.")).to_be_visible()
+    page.get_by_text("Give a server its own timeout").click()
+    page.get_by_text("Give a link its own delay").click()
+    for server, time in {"S2": "40", "S3": "60", "S4": "200"}.items():
+        page.get_by_label(f"{server}'s election timeout").fill(time)
+    for link, time in {"S1 and S2": "25", "S1 and S3": "5", "S2 and S4": "30", "S3 and S4": "10"}.items():
+        page.get_by_label(f"Delay between {link}").fill(time)
+    page.get_by_role("button", name="Start it").click()
+    another_room(page, before)
+    lab.expect_paused()
+    expect(lab.stage.locator(".linklabel")).to_have_text([re.compile(rf"^{ms}\sms$") for ms in (25, 5, 30, 10)])
+    expect(lab.stage.locator(".link.slow")).to_have_count(2)
+    lab.server("S1").click()
+    page.get_by_role("menuitem", name="heartbeat").click()
+    lab.server("S1").click()
+    page.get_by_role("menuitem", name=re.compile(r"^Crash\b(?! and)")).click()
+    lab.expect_paused()
+    lab.faster()
+    lab.play.click()
+    expect(page.get_by_role("button", name=re.compile("^S4.*term 2, voted S3"))).to_be_visible()
+
+
+def test_changing_a_server_before_the_run_does_not_start_it(lab: Lab) -> None:
+    lab.server("S1").click()
+    lab.page.get_by_role("menuitem", name=re.compile(r"^Crash\b(?! and)")).click()
+    expect(lab.notices).to_contain_text("The run is paused")
+    lab.expect_paused()
+    lab.expect_event(1)
+
+
 def test_a_script_opens_a_new_room_and_back_returns(lab: Lab, watch: Watch) -> None:
     page = lab.page
     lab.faster()

@@ -86,6 +86,27 @@ def test_figure_7_takes_three_clicks_and_can_be_shared(page, editor):
     expect(lab.page.get_by_role("button", name="Choose who starts an election", exact=True)).to_be_visible()
 
 
+def test_a_pasted_leader_leads_on_the_whiteboard_or_gets_a_reason(page, editor):
+    rows = editor.get_by_label("Or paste one row")
+    rows.fill("A (leader, term 3): 1 3\nB: 1 3 3\nC: 1")
+    expect(editor.get_by_role("status")).to_contain_text("S1 can't start as the leader.S2 has entry 3 from term 3")
+    expect(editor.get_by_role("button", name="Start anyway")).to_be_enabled()
+    rows.fill("A (leader): 1 3 3\nB: 1 3\nC: 1 term 7")
+    editor.get_by_label("Whiteboard").check()
+    lab = start(page, editor)
+    page.reload()
+    expect(lab.stage.get_by_text("Messages move by hand")).to_be_visible()
+    page.get_by_role("button", name="Edit the logs").click()
+    expect(editor.get_by_label("Whiteboard")).to_be_checked()
+    expect(editor.get_by_label("S1 is the leader")).to_be_checked()
+    editor.get_by_label("Whiteboard").uncheck()
+    lab = start(page, editor)
+    expect(page.get_by_role("button", name=re.compile("^S1.*leader, term 3"))).to_be_visible()
+    lab.faster()
+    lab.play.click()
+    expect(page.get_by_role("button", name=re.compile("^S1.*term 7"))).to_be_visible()
+
+
 def test_an_unreachable_state_names_the_rule_and_marks_the_entries(page, editor):
     rows, verdict = editor.get_by_label("Or paste one row"), editor.get_by_role("status")
     rows.fill("1 2 1\n1\n1")

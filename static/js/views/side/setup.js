@@ -1,15 +1,18 @@
-// The cluster setup panel: a form for size, timing, options and seed, and the equivalent script.
+// The cluster setup panel: a form for size, logs, timing, options and seed, and the equivalent script.
 
+/** @import { Settings } from "../../generated/state.js" */
 /** @import { Send, View } from "../../types/view.js" */
-/** @import { Cluster } from "./cluster.js" */
+/** @import { Form } from "./setup_draft.js" */
 
-import { ask } from "../../api/client.js";
 import { formatDuration } from "../../words/numbers.js";
+import { enumeration } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { button, iconButton } from "../../page/buttons.js";
 import { html, live, render } from "../../page/html.js";
 import { SWITCHES, TIMINGS } from "../../generated/settings.js";
-import { clusterLine, ownTimeout, sandbox, withOwnTimeout } from "./cluster.js";
+import { createEditorDialog } from "../start_logs/dialog.js";
+import { ownTimeFields } from "./own_times.js";
+import { randomSeed, SetupDraft } from "./setup_draft.js";
 
 /** @type {Record<string, string>} */
 const TIMING_LABELS = {
@@ -39,18 +42,9 @@ const LOWER_BOUND_RATIO = 0.4;
  */
 const upTo = (longest) => [Math.round(longest * LOWER_BOUND_RATIO), longest];
 
-/**
- * The server's verdict on the script, unless that is invalid, and its message for each invalid timeout field.
- * @typedef {{stability: {verdict: string, says: string, reason: string}|null, problems: Record<string, string>}} Judged
- */
-
-/** @type {Judged} */
-const NOT_JUDGED = { stability: null, problems: {} };
-/** The length of the longest script that is judged, which fits the limit in app/lab/routes/setups.py. */
-const MAX_JUDGED = 2_000;
 const MAX_SEED = 2 ** 31;
 
-/** @typedef {(changes: Partial<Cluster>) => void} Change */
+/** @typedef {(changes: Partial<Settings & {servers: number, whiteboard: boolean}>) => void} Change */
 
 /**
  * Return a listener that passes on a field's value.
@@ -81,7 +75,7 @@ function dial(label, stops, value, format, choose) {
 }
 
 /**
- * @param {Cluster} cluster
+ * @param {Settings} settings
  * @param {Change} change
  */
 function timingFields({ timing, election_timeout: [least, longest], heartbeat, latency, fsync }, change) {
@@ -91,7 +85,7 @@ function timingFields({ timing, election_timeout: [least, longest], heartbeat, l
    * @param {number} times
    */
   const setTimeouts = (from, times) => change({ election_timeout: [from, Math.round(from * times)] });
-  const setPace = withValue((timing) => change({ timing, ...TIMINGS[timing] }));
+  const setPace = withValue((timing) => change({ timing: /** @type {Settings["timing"]} */ (timing) }));
   const paces = Object.keys(TIMINGS).map((key) =>
     html`<option value="${key}" .selected="${key === timing}">${TIMING_LABELS[key]}</option>`
   );
@@ -114,51 +108,53 @@ function timingFields({ timing, election_timeout: [least, longest], heartbeat, l
 }
 
 /**
- * @param {number} servers
- * @param {string} script
- * @param {(script: string) => void} setScript
- * @param {Judged["problems"]} problems
+ * @param {string} key
+ * @param {{label: string, hint: string}} texts
+ * @param {boolean} isOn
+ * @param {Change} change
  */
-function ownTimeoutFields(servers, script, setScript, problems) {
-  const fields = STOPS.servers.slice(0, servers).map((number) => {
-    const id = `S${number}`;
-    const set = withValue((text) => setScript(withOwnTimeout(script, id, text)));
-    return html`
-      <label>${id}<input class="input mono" aria-label="${t("{id}'s election timeout", { id })}"
-        aria-invalid="${String(id in problems)}" .value="${live(ownTimeout(script, id))}" @change="${set}"></label>
-    `;
-  });
-  return html`
-    <details class="own-timeouts">
-      <summary>${t("Give a server its own timeout")}</summary>
-      <p class="faint">${t("For example 170ms, or 2s..3s.")}</p>
-      ${fields}
-    </details>
+const checkbox = (key, { label, hint }, isOn, change) =>
+  html`
+    <label class="optrow">
+      <input type="checkbox" aria-describedby="hint-${key}" .checked="${live(isOn)}"
+        @change="${() => change({ [key]: !isOn })}">
+      <span>${label}<span class="faint" id="hint-${key}">${hint}</span></span>
+    </label>
   `;
+
+/**
+ * Return who has a starting log, and who leads.
+ * @param {Form} form
+ */
+function describeStarts({ starts }) {
+  const all = Object.entries(starts);
+  const holders = all.filter(([, { log, has_snapshot }]) => log.length > 0 || has_snapshot).map(([id]) => id);
+  const leaders = all.filter(([, { leads }]) => leads).map(([id, { term }]) =>
+    t("{id} leads term {term}.", { id, term })
+  );
+  const logs = holders.length > 0
+    ? t("Starting logs: {ids}.", { ids: enumeration(holders) })
+    : t("All logs start empty.");
+  return [logs, ...leaders.length > 0 ? leaders : [t("Nobody leads yet.")]].join(" ");
 }
 
-/** @param {Judged} judged */
+/** @param {Form} form */
 const stabilityNote = ({ stability }) =>
   html`
-    <div class="stability" role="status" ?hidden="${!stability}" data-verdict="${stability?.verdict}">
-      <b>${stability?.says}</b><span>${stability?.reason}</span>
+    <div class="stability" role="status" data-verdict="${stability.verdict}">
+      <b>${stability.says}</b><span>${stability.reason}</span>
     </div>
   `;
 
 /**
- * @param {Cluster} cluster
+ * @param {Settings} settings
  * @param {Change} change
  */
-function optionFields({ on, loss, duplicate, snapshot_every, seed }, change) {
-  const checkboxes = Object.entries(SWITCHES).map(([key, { label, hint }]) => {
-    const toggle = () => change({ on: { ...on, [key]: !on[key] } });
-    return html`
-      <label class="optrow">
-        <input type="checkbox" aria-describedby="hint-${key}" .checked="${on[key]}" @change="${toggle}">
-        <span>${label}<span class="faint" id="hint-${key}">${hint}</span></span>
-      </label>
-    `;
-  });
+function optionFields(settings, change) {
+  const { loss, duplicate, snapshot_every = 0, seed } = settings;
+  const checkboxes = Object.entries(SWITCHES).map(([key, texts]) =>
+    checkbox(key, texts, Boolean(settings[/** @type {keyof Settings} */ (key)]), change)
+  );
   const dials = [
     dial(t("Messages lost"), STOPS.percent, loss, (n) => `${n}%`, (loss) => change({ loss })),
     dial(t("Messages doubled"), STOPS.percent, duplicate, (n) => `${n}%`, (duplicate) => change({ duplicate })),
@@ -180,7 +176,7 @@ function optionFields({ on, loss, duplicate, snapshot_every, seed }, change) {
           String(seed),
         )}" @change="${setSeed}">
       </label>
-      ${iconButton("restart", t("Another seed"), () => change({ seed: sandbox().seed }), { class: "btn icon" })}
+      ${iconButton("restart", t("Another seed"), () => change({ seed: randomSeed() }), { class: "btn icon" })}
     </div>
   `;
 }
@@ -191,83 +187,85 @@ function optionFields({ on, loss, duplicate, snapshot_every, seed }, change) {
  * @returns {View}
  */
 export function createSetup(root, send) {
-  const cluster = sandbox();
-  let script = `${clusterLine(cluster)}\n`;
+  const draft = new SetupDraft(draw);
+  const dialog = createEditorDialog(send, null);
   let isStarting = false;
-  let error = "";
-  let judged = NOT_JUDGED;
-  let isJudging = false;
-
-  /** Ask for the verdict on the script. While a slider is dragged, only one request is under way. */
-  async function judge() {
-    if (isJudging) return;
-    isJudging = true;
-    const asked = script;
-    const fields = STOPS.servers.map((number) => [`S${number}`, ownTimeout(asked, `S${number}`)]);
-    const body = { script: asked, own_timeouts: Object.fromEntries(fields.filter(([, text]) => text)) };
-    // The verdict is only advice, so the form works without it.
-    judged = script.length > MAX_JUDGED ? NOT_JUDGED : await ask("POST", "/setups", body).catch(() => NOT_JUDGED);
-    isJudging = false;
-    draw();
-    if (asked !== script) judge();
-  }
 
   /** @type {Change} */
-  function change(changes) {
-    Object.assign(cluster, changes);
-    const [first, ...rest] = script.split("\n");
-    // Replace the `cluster` line, even if the user edited it, and keep any lines they added.
-    script = [clusterLine(cluster), ...(first.startsWith("cluster") ? rest : [])].join("\n");
-    for (const removed of STOPS.servers.slice(cluster.servers)) script = withOwnTimeout(script, `S${removed}`, "");
-    setScript(script);
-  }
-
-  /** @param {string} text */
-  function setScript(text) {
-    [script, error] = [text, ""];
-    draw();
-    judge();
-  }
+  const change = (changes) => draft.change(changes);
 
   /** @param {string} says */
   function failed(says) {
-    [isStarting, error] = [false, says];
+    [isStarting, draft.error] = [false, says];
     draw();
   }
 
-  function start() {
-    [isStarting, error] = [true, ""];
+  async function start() {
+    isStarting = true;
     draw();
-    send({ type: "open", wanted: { script }, failed });
+    // A field that was left for this button has just been sent.
+    const isPending = draft.changes.size > 0;
+    await draft.settled();
+    if (draft.problems.size > 0 || (isPending && draft.error)) return failed(draft.error);
+    send({ type: "open", wanted: { script: draft.script }, failed });
+  }
+
+  async function editLogs() {
+    const [editor] = await Promise.all([dialog.load(), draft.settled()]);
+    if (!editor || !draft.form) return;
+    const [setup, rest] = draft.parts;
+    document.body.append(dialog.node);
+    dialog.node.showModal();
+    editor.openForSetup(draft.form, setup, (script) => draft.replace(script + rest));
+  }
+
+  /** @param {Form} form */
+  function formFields(form) {
+    const pending = Object.fromEntries(draft.changes);
+    const settings = { ...form.settings, ...pending };
+    const whiteboard = {
+      label: t("Whiteboard"),
+      hint: t(
+        "Timers and messages wait for you, and disks are instant. There's no no-op, and nextIndex goes back one entry at a time, as in the paper.",
+      ),
+    };
+    const size = Number(pending.servers ?? form.servers.length);
+    return html`
+      ${checkbox("whiteboard", whiteboard, Boolean(pending.whiteboard ?? form.is_whiteboard), change)}
+      ${dial(t("Servers"), STOPS.servers, size, String, (servers) => change({ servers }))}
+      <div class="setup-logs">
+        ${button(t("Choose the logs and the leader"), editLogs, { look: "sm", disabled: !draft.isValid })}
+        <p class="faint">${describeStarts(form)}</p>
+      </div>
+      ${timingFields(settings, change)}
+      ${draft.isValid && stabilityNote(form)}
+      ${ownTimeFields(draft, form)}
+      <h2 class="lh">${t("Options")}</h2>
+      ${optionFields(settings, change)}
+    `;
   }
 
   function draw() {
     const tip = t(
-      "Edit the script, or add lines such as “server S1 log=1,1,2”. “Edit the logs” can write those lines for you. You can drop a .raft or .trace.jsonl file anywhere on the lab.",
+      "Edit the script, or add lines such as “server S1 log=1,1,2”. You can drop a .raft or .trace.jsonl file anywhere on the lab.",
     );
-    const form = html`
-            <p class="narr">${t("Choose one and start. Your current cluster is kept. Use Back to return to it.")}</p>
-            ${dial(t("Servers"), STOPS.servers, cluster.servers, String, (servers) => change({ servers }))}
-            ${timingFields(cluster, change)}
-            ${stabilityNote(judged)}
-            ${ownTimeoutFields(cluster.servers, script, setScript, judged.problems)}
-            <h2 class="lh">${t("Options")}</h2>
-            ${optionFields(cluster, change)}
-            <h2 class="lh">${t("As Raft script")}</h2>
-            <textarea class="input mono" rows="6" spellcheck="false" aria-label="${t("As Raft script")}" .value="${live(
-              script,
-            )}"
-        @input="${withValue(setScript)}"></textarea>
-            <p class="faint">${tip}</p>
+    const problems = Array.from(draft.problems.values(), ({ says }) => says).join(" ");
+    const panel = html`
+      <p class="narr">${t("Choose one and start. Your current cluster is kept. Use Back to return to it.")}</p>
+      ${draft.form && formFields(draft.form)}
+      <h2 class="lh">${t("As Raft script")}</h2>
+      <textarea class="input mono" rows="6" spellcheck="false" aria-label="${t("As Raft script")}"
+        .value="${live(draft.script)}" @input="${withValue((text) => draft.replace(text))}"></textarea>
+      <p class="faint">${tip}</p>
       <div class="sideacts start">
-      <p class="wrong" role="alert">${Object.values(judged.problems).join(" ") || error || null}</p>
-              ${button(t("Start it"), start, { look: "primary", icon: "play", disabled: isStarting })}
+        <p class="wrong" role="alert">${problems || draft.error || null}</p>
+        ${button(t("Start it"), start, { look: "primary", icon: "play", disabled: isStarting })}
       </div>
     `;
-    render(form, root);
+    render(panel, root);
   }
 
-  setScript(script);
+  draft.sync();
   // The form does not depend on the current cluster.
   return { update() {} };
 }

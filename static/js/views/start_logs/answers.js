@@ -21,6 +21,8 @@ import { differingCommands } from "./draft.js";
  * @typedef {object} Answer
  * @property {string|null} script
  * @property {{places: Places, reasons: {says: string}[]}|null} contradiction
+ * @property {number[]} [terms] each row's term, with the defaults filled in
+ * @property {Record<string, string>} [false_leaders] why a server that is marked as a leader can't be one
  * @property {Verdict} [verdict]
  * @property {string} [says]
  * @property {string[]} [assumptions]
@@ -30,7 +32,7 @@ import { differingCommands } from "./draft.js";
  * @property {{server: string, verdict: Verdict}[]} [followers]
  * @property {Election|null} [electable]
  * @property {Safety|null} [safety]
- * @typedef {{watch: (run: Run) => void, follow: (hint: Hint) => void}} AnswerActions
+ * @typedef {{watch: ((run: Run) => void)|null, follow: (hint: Hint) => void}} AnswerActions
  */
 
 /** The questions, by the field of the request that asks them. */
@@ -63,6 +65,13 @@ export function answerAboutCommands(rows) {
 }
 
 /**
+ * Return whether an answer has something that the learner must see before starting.
+ * @param {Answer|null} answer
+ */
+export const hasWarning = (answer) =>
+  Boolean(answer?.contradiction) || Object.keys(answer?.false_leaders ?? {}).length > 0;
+
+/**
  * Return what an answer says about a server's row of the table.
  * @param {Answer|null} answer
  * @param {string} id
@@ -78,7 +87,7 @@ export function marksOf(answer, id) {
     ? html`<span class="chip ok">${t("can win")}</span>`
     : candidate?.can_win && html`<span class="chip">${t("can win after a restart")}</span>`;
   return {
-    invalid: own(contradiction?.places),
+    invalid: [...own(contradiction?.places), ...answer?.false_leaders?.[id] ? ["leads"] : []],
     safe: own(safety?.places),
     unsafe: own(safety?.losses.flatMap(({ places }) => places)),
     label: follower ? FOLLOWER_LABELS[follower.verdict] : chance,
@@ -117,18 +126,27 @@ function originTemplate({ verdict, says = "", run, story = [] }, act) {
     `;
   }
   if (!run) return null;
-  const watch = () => act.watch({ says: t("This run starts with empty logs and ends with yours."), run, story });
+  const watch = () => act.watch?.({ says: t("This run starts with empty logs and ends with yours."), run, story });
   const terms = story.map(({ term, says }) => html`<li>${termChip(term)}<span>${says}</span></li>`);
   return html`
     <div class="start-bar">
       <h3 class="start-yes">${icon("check")}${t("Raft can reach these logs.")}</h3>
-      ${story.length > 0 && button(t("Watch the run"), watch, { look: "primary", icon: "play" })}
+      ${story.length > 0 && act.watch && button(t("Watch the run"), watch, { look: "primary", icon: "play" })}
     </div>
     ${story.length > 0
       ? html`<ol class="start-story">${terms}</ol>`
       : html`<p>${t("Every cluster starts with empty logs.")}</p>`}
   `;
 }
+
+/** @param {Answer} answer */
+const falseLeadersTemplate = ({ false_leaders = {} }) =>
+  Object.entries(false_leaders).map(([id, says]) =>
+    html`
+      <h3 class="start-no">${icon("cross")}${t("{id} can't start as the leader.", { id })}</h3>
+      <p>${says}${" "}${t("If you go on, it starts as a follower.")}</p>
+    `
+  );
 
 /** @param {Election} election */
 function electionTemplate({ says, candidates, ranking }) {
@@ -153,7 +171,7 @@ function electionTemplate({ says, candidates, ranking }) {
 function safetyTemplate({ says, losses, undecided }, act) {
   const offers = losses.map((loss) =>
     html`
-      <li><span>${loss.says}</span>${button(t("Watch the run"), () => act.watch(loss), {
+      <li><span>${loss.says}</span>${act.watch && button(t("Watch the run"), () => act.watch?.(loss), {
         look: "sm",
         icon: "play",
         subject: loss.says,
@@ -177,6 +195,7 @@ export function answerTemplate(answer, act) {
   return [
     (electable === null || safety === null) &&
     html`<p class="start-summary">${t("Correct the marked fields first.")}</p>`,
+    falseLeadersTemplate(answer),
     contradictionTemplate(answer, act),
     originTemplate(answer, act),
     electable && electionTemplate(electable),

@@ -1,6 +1,5 @@
 // The starting state that a learner is editing, the paper's figures, and the text form of logs. No DOM access.
 
-/** @import { State } from "../../generated/state.js" */
 /** @import { Server } from "./pasted/table.js" */
 
 import { Unreadable } from "./pasted/line.js";
@@ -11,10 +10,11 @@ import { keyOf, readTable } from "./pasted/table.js";
 /**
  * @typedef {object} Row one server's starting state
  * @property {number[]} log the terms of its entries
- * @property {number|null} term null follows the highest term in any log, because given logs seldom come with terms
+ * @property {number|null} term null leaves it to the server, because given logs seldom come with terms
  * @property {string|null} voted_for
  * @property {number} commit
  * @property {boolean} up
+ * @property {boolean} leads
  * @property {string[]} [commands] those of its entries, if a pasted text had any
  */
 
@@ -30,7 +30,15 @@ export const nameOf = (place) => `S${place + 1}`;
  * @param {Partial<Row>} [others]
  * @returns {Row}
  */
-export const createRow = (log, others = {}) => ({ log, term: null, voted_for: null, commit: 0, up: true, ...others });
+export const createRow = (log, others = {}) => ({
+  log,
+  term: null,
+  voted_for: null,
+  commit: 0,
+  up: true,
+  leads: false,
+  ...others,
+});
 
 /** @param {Row[]} rows */
 export const highestTerm = (rows) => Math.max(0, ...rows.flatMap((row) => row.log));
@@ -51,22 +59,20 @@ export const figure7 = () =>
 export const figure8 = () => [[1, 2, 4], [1, 2], [1, 2], [1], [1, 3]].map((log) => createRow(log, { commit: 1 }));
 
 /**
- * Return the rows for a cluster as it is now, or empty ones if the editor cannot describe it.
- * @param {State} state
+ * Return the rows for the servers' states, or empty ones if the editor cannot describe them.
+ * @param {[string, Row & {has_snapshot?: boolean}][]} servers
  */
-export function rowsOf(state) {
-  const servers = Object.entries(state.servers);
-  const fits = servers.every(([id, { log, term }], place) =>
-    id === nameOf(place) && log.snapshot.index === 0 && log.entries.length <= MAX_ENTRIES && term <= MAX_TERM
+export function rowsOf(servers) {
+  const fits = servers.every(([id, { log, term, has_snapshot }], place) =>
+    id === nameOf(place) && !has_snapshot && log.length <= MAX_ENTRIES && (term ?? 0) <= MAX_TERM
   );
   if (!fits) return servers.map(() => createRow([]));
-  const rows = servers.map(([, { log, term, voted_for, commit_index, up }]) =>
-    createRow(log.entries.map((entry) => entry.term), { term, voted_for, commit: commit_index, up })
-  );
+  const rows = servers.map(([, { has_snapshot: _, ...row }]) => row);
+  // A term that may differ from the default stays in its field.
   const highest = highestTerm(rows);
-  return rows.map((row) => row.term === highest ? { ...row, term: null } : row);
+  const isDefault = rows.every(({ leads, term }) => !leads || term === highest);
+  return rows.map((row) => isDefault && row.term === highest ? { ...row, term: null } : row);
 }
-
 /**
  * Return the rows without the last one, and without votes for it.
  * @param {Row[]} rows
@@ -77,7 +83,7 @@ export function withoutLast(rows) {
 }
 
 /**
- * Return the row of a pasted server. A leader or a candidate has voted for itself (§5.2).
+ * Return the row of a pasted server. A candidate has voted for itself (§5.2), which the server assumes of a leader too.
  * @param {Server} server
  * @param {Server[]} servers
  * @param {number} first the place of the first server in the editor's table
@@ -89,13 +95,20 @@ function rowOf(server, servers, first) {
   if (wrong >= 0) throw new Unreadable("word", server, String(log[wrong]), wrong + 1);
   if (log.length > MAX_ENTRIES) throw new Unreadable("long", server);
   if (Math.max(term ?? 0, commit) > MAX_TERM) throw new Unreadable("word", server, String(Math.max(term ?? 0, commit)));
-  const isForItself = vote ? /^(?:it)?self$/i.test(vote) : role !== "follower";
+  const isForItself = vote ? /^(?:it)?self$/i.test(vote) : role === "candidate";
   const isChosen = (/** @type {Server} */ each, /** @type {number} */ place) =>
     isForItself ? each === server : vote && keyOf(each.name || nameOf(first + place)) === keyOf(vote);
   const chosen = servers.findIndex(isChosen);
   if (vote && chosen < 0) throw new Unreadable("vote", server, vote);
   const voted_for = chosen < 0 ? null : nameOf(first + chosen);
-  return createRow(log, { up, term, commit, voted_for, ...commands.some(Boolean) && { commands } });
+  return createRow(log, {
+    up,
+    term,
+    commit,
+    voted_for,
+    leads: role === "leader",
+    ...commands.some(Boolean) && { commands },
+  });
 }
 
 /**
@@ -145,8 +158,9 @@ export function parseLogs(text, first = 0, renumbers = false) {
  * @param {Row[]} rows
  */
 export const formatLogs = (rows) =>
-  rows.map(({ log, term, voted_for, commit, up }, place) => {
+  rows.map(({ log, term, voted_for, commit, up, leads }, place) => {
     const remarks = [
+      leads && "leader",
       term !== null && `term=${term}`,
       voted_for && `votedFor=${voted_for}`,
       commit && `commit=${commit}`,

@@ -2,6 +2,7 @@
 
 /** @import { State } from "../../generated/state.js" */
 /** @import { Send } from "../../types/view.js" */
+/** @import { Form } from "../side/setup_draft.js" */
 /** @import { Answer, AnswerActions, Question, Run } from "./answers.js" */
 /** @import { Reading, Row } from "./draft.js" */
 
@@ -10,27 +11,19 @@ import { button, iconButton } from "../../page/buttons.js";
 import { html, live, render } from "../../page/html.js";
 import { readFromTab, saveInTab } from "../../page/tab_storage.js";
 import { t } from "../../words/translate.js";
-import { answerAboutCommands, answerTemplate, QUESTIONS } from "./answers.js";
-import {
-  createRow,
-  figure7,
-  figure8,
-  formatLogs,
-  highestTerm,
-  MAX_SERVERS,
-  parseLogs,
-  rowsOf,
-  withoutLast,
-} from "./draft.js";
+import { answerAboutCommands, answerTemplate, hasWarning, QUESTIONS } from "./answers.js";
+import { createRow, figure7, figure8, formatLogs, MAX_SERVERS, parseLogs, withoutLast } from "./draft.js";
+import { rowsOfForm, rowsOfRun, setupOfRun } from "./origin.js";
 import { describeProblem, readingTemplate } from "./reading.js";
 import { tableTemplate } from "./table.js";
 
 /**
  * @typedef {object} Draft what the learner has entered. It is kept in the tab, so that it survives watching a run
- * @property {string} origin the rows that the draft started from, as JSON
+ * @property {string} origin the rows and the script that the draft started from, as JSON
  * @property {Row[]} rows
  * @property {number} size the minimum size of the cluster
  * @property {boolean} noop
+ * @property {boolean} [whiteboard]
  * @property {Question|null} question
  */
 
@@ -47,11 +40,13 @@ const CHECK_DELAY_MS = 250;
 export class StartEditor {
   /** @type {Draft} */
   #draft = readFromTab(STORAGE_KEY) ?? { origin: "", rows: [], size: DEFAULT_SIZE, noop: false, question: null };
+  /** The script whose settings, timeouts and delays the new cluster keeps. */
+  #setup = "";
   /**
-   * The variants of the current run, which the new one keeps.
-   * @type {string[]}
+   * Takes the script in place of a new run, while the editor is open for Set up.
+   * @type {((script: string) => void)|null}
    */
-  #variant = [];
+  #use = null;
   /**
    * The answer for the current draft, once it has arrived.
    * @type {Answer|null}
@@ -78,7 +73,7 @@ export class StartEditor {
    * @param {HTMLElement} root
    * @param {Send} send
    * @param {() => void} close
-   * @param {Watch} watch
+   * @param {Watch|null} watch
    */
   constructor(root, send, close, watch) {
     this.root = root;
@@ -101,11 +96,39 @@ export class StartEditor {
    * @param {boolean} resumes whether to show the last draft at any state
    */
   open(state, resumes) {
-    this.#variant = state.settings.variant;
-    const rows = rowsOf(state);
-    const origin = JSON.stringify(rows);
+    const { timers, network } = state.settings;
+    const whiteboard = timers === "manual" && network === "manual";
+    this.#begin(
+      rowsOfRun(state),
+      setupOfRun(state),
+      whiteboard ? { whiteboard, noop: state.settings.noop } : { whiteboard },
+      resumes,
+    );
+  }
+
+  /**
+   * Show the editor for the cluster that Set up describes.
+   * @param {Form} form
+   * @param {string} setup its script
+   * @param {(script: string) => void} use
+   */
+  openForSetup(form, setup, use) {
+    this.#use = use;
+    this.#begin(rowsOfForm(form), setup, { whiteboard: form.is_whiteboard, noop: form.settings.noop }, false);
+  }
+
+  /**
+   * @param {Row[]} rows
+   * @param {string} setup
+   * @param {Partial<Draft>} options
+   * @param {boolean} resumes
+   */
+  #begin(rows, setup, options, resumes) {
+    this.#setup = setup;
+    const origin = JSON.stringify([rows, setup]);
     const keepsDraft = origin === this.#draft.origin || (resumes && this.#rows.length > 0);
-    this.#change(keepsDraft ? { ...this.#draft, origin } : { origin, rows, size: Math.min(DEFAULT_SIZE, rows.length) });
+    const size = Math.min(DEFAULT_SIZE, rows.length);
+    this.#change(keepsDraft ? { ...this.#draft, origin } : { origin, rows, size, ...options });
     this.#find("h2")?.focus();
   }
 
@@ -174,13 +197,14 @@ export class StartEditor {
   async #check() {
     clearTimeout(this.#timer);
     const draft = this.#draft;
-    const { rows, noop, question } = draft;
-    const servers = rows.map(({ commands: _, ...row }) => ({ ...row, term: row.term ?? highestTerm(rows) }));
+    const { rows, noop, whiteboard, question } = draft;
+    const servers = rows.map(({ commands: _, ...row }) => row);
     const body = {
       servers,
       cluster_size: this.#size,
       noop,
-      variant: this.#variant,
+      whiteboard,
+      setup: this.#setup,
       ...(question && { [question]: true }),
     };
     await onRejection(async () => {
@@ -196,10 +220,14 @@ export class StartEditor {
 
   async #start() {
     // A learner who is quicker than the check must still see its result first.
-    const wasWarned = Boolean(this.#answer?.contradiction);
+    const wasWarned = hasWarning(this.#answer);
     if (!this.#answer) await this.#check();
-    const { script, contradiction } = this.#answer ?? {};
-    if (!script || this.#isStarting || (contradiction && !wasWarned)) return;
+    const script = this.#answer?.script;
+    if (!script || this.#isStarting || (hasWarning(this.#answer) && !wasWarned)) return;
+    if (this.#use) {
+      this.#use(script);
+      return this.close();
+    }
     this.#isStarting = true;
     this.#draw();
     this.send({ type: "open", wanted: { script }, failed: (says) => this.#fail(says) });
@@ -237,7 +265,7 @@ export class StartEditor {
     watch: async (run) => {
       if (this.#isStarting || !this.#draft.question) return;
       this.#isStarting = true;
-      await this.watch(QUESTIONS[this.#draft.question], run, (says) => this.#fail(says));
+      await this.watch?.(QUESTIONS[this.#draft.question], run, (says) => this.#fail(says));
       this.#isStarting = false;
     },
     follow: ({ term, cluster_size: size = this.#draft.size }) => {
@@ -302,7 +330,7 @@ export class StartEditor {
         disabled: this.#isTextWrong,
       })
     );
-    const isIdle = !asked && !this.#error && !this.#answer?.contradiction;
+    const isIdle = !asked && !this.#error && !hasWarning(this.#answer);
     return html`
       <div class="start-questions">${buttons}</div>
       <div class="start-verdict" role="status">
@@ -310,7 +338,7 @@ export class StartEditor {
         ${this.#error !== "" && this.#renumber &&
           html`<p>${button(t("Renumber from 1"), this.#renumber, { look: "primary" })}</p>`}
         ${this.#answer
-          ? answerTemplate(this.#answer, this.#answerActions)
+          ? answerTemplate(this.#answer, { ...this.#answerActions, ...!this.watch && { watch: null } })
           : asked && html`<p class="muted">${t("Searching…")}</p>`}
       </div>
       ${isIdle &&
@@ -321,10 +349,12 @@ export class StartEditor {
   }
 
   #draw() {
-    const { contradiction, script } = this.#answer ?? {};
-    const { noop } = this.#draft;
-    const start = button(contradiction && script ? t("Start anyway") : t("Start from here"), () => this.#start(), {
-      icon: "play",
+    const script = this.#answer?.script;
+    const { noop, whiteboard = false } = this.#draft;
+    const labels = this.#use ? [t("Use these logs"), t("Use them anyway")] : [t("Start from here"), t("Start anyway")];
+    const toggleWhiteboard = () => this.#change({ whiteboard: !whiteboard, noop: noop && whiteboard });
+    const start = button(labels[hasWarning(this.#answer) && script ? 1 : 0], () => this.#start(), {
+      icon: this.#use ? "check" : "play",
       disabled: this.#isStarting || this.#isTextWrong || script === null,
     });
     const template = html`
@@ -338,11 +368,15 @@ export class StartEditor {
       </div>
       <div class="start-bar start-foot">
         ${start}
+        <label class="start-option" title=${t("Timers and messages wait for you.")}>
+          <input type="checkbox" .checked=${live(whiteboard)} @change=${toggleWhiteboard}>
+          ${t("Whiteboard")}
+        </label>
         <label class="start-option">
           <input type="checkbox" .checked=${live(noop)} @change=${() => this.#change({ noop: !noop })}>
           ${t("A new leader appends a no-op")}
         </label>
-        <span class="faint">${t("Your current run is kept. Use Back to return to it.")}</span>
+        <span class="faint">${!this.#use && t("Your current run is kept. Use Back to return to it.")}</span>
       </div>
     `;
     render(template, this.root);

@@ -60,13 +60,12 @@ export function describeProblem({ kind, line, name, index, word }) {
  */
 function describeServer({ servers, rows, first }, at) {
   const [{ name, facts: { role, term, commit, up, vote } }, id] = [servers[at], nameOf(first + at)];
-  const hasOwnVote = !vote && rows[at].voted_for;
   const said = [
     name !== "" && name.toUpperCase() !== id && t("“{name}” in your text", { name }),
-    hasOwnVote &&
-    (role === "leader" ? t("a leader, so it voted for itself") : t("a candidate, so it voted for itself")),
+    role === "leader" && t("leader"),
+    role === "candidate" && t("a candidate, but it starts as a follower"),
     term !== undefined && t("term {term}", { term }),
-    vote && t("voted for {id}", { id: rows[at].voted_for }),
+    (vote || role === "candidate") && t("voted for {id}", { id: rows[at].voted_for }),
     commit !== undefined && `commitIndex ${commit}`,
     up === false && t("down"),
   ].filter(Boolean);

@@ -1,13 +1,13 @@
 // The sandbox's additions to the logs: the button that opens the editor for starting logs, and the choice of a candidate
-// while the timers wait. The editor is loaded on first use.
+// while the timers wait.
 
 /** @import { Send, View, ViewModel } from "../../types/view.js" */
 
 import { button } from "../../page/buttons.js";
 import { html, mount } from "../../page/html.js";
-import { fetchSheet } from "../../page/load_stylesheet.js";
 import { createPopup } from "../../page/popup.js";
 import { t } from "../../words/translate.js";
+import { createEditorDialog } from "./dialog.js";
 
 /** @param {ViewModel} vm */
 const isSandbox = (vm) =>
@@ -69,11 +69,7 @@ export function createStartLogs(logs, send, watch) {
   let isRequested = new URLSearchParams(location.search).get("edit") === "logs";
   /** @type {ViewModel|null} */
   let vm = null;
-  /** @type {import("./editor.js").StartEditor|null} */
-  let editor = null;
-  const label = t("Start from any logs");
-  const panel =
-    /** @type {HTMLDialogElement} */ (mount(html`<dialog class="start-logs" aria-label="${label}"></dialog>`));
+  const { node: panel, load } = createEditorDialog(send, watch);
   const edit = mount(button(t("Edit the logs"), () => open(false), { look: "ghost sm log-edit", hidden: true }));
   /** @type {HTMLElement|null} */
   let legend = null;
@@ -81,20 +77,14 @@ export function createStartLogs(logs, send, watch) {
 
   /** @param {boolean} resumes */
   async function open(resumes) {
-    const loaded = await Promise.all([import("./editor.js"), fetchSheet("start_logs"), fetchSheet("vote_table")]).catch(
-      () => null,
-    );
-    if (!loaded) return send({ type: "toast", says: t("The server can't be reached.") });
-    if (!vm?.state) return;
+    const editor = await load();
+    if (!editor || !vm?.state) return;
     if (vm.playing) send({ type: "pause" });
     panel.showModal();
     setUrl(true);
-    editor ??= new loaded[0].StartEditor(panel, send, () => panel.close(), watch);
     editor.open(vm.state, resumes);
   }
 
-  // The lab's shortcuts would act on the run behind the editor.
-  panel.addEventListener("keydown", (event) => event.stopPropagation());
   panel.addEventListener("close", () => setUrl(panel.open));
 
   return {

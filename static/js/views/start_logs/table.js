@@ -97,27 +97,35 @@ function logFields({ log }, place, act, marks) {
  * @param {number} place
  * @param {TableActions} act
  * @param {Marks} marks
+ * @param {number} term the term that an empty field stands for
  */
-function serverFields(rows, place, act, marks) {
+function serverFields(rows, place, act, marks, term) {
   const invalid = (/** @type {string} */ field) => marks.invalid.includes(field) && "true";
   const [row, id] = [rows[place], nameOf(place)];
   const candidates = rows.map((_, other) => nameOf(other));
   return html`
     <input class="input" inputmode="numeric" maxlength="3" aria-label=${t("{id}'s term", { id })}
-      aria-invalid=${invalid("term")} placeholder=${highestTerm(rows)} .value=${live(
+      aria-invalid=${invalid("term")} placeholder=${term} .value=${live(
         String(row.term ?? ""),
       )} @focus=${selectAll}
       @input=${(/** @type {Event} */ event) => act.change(place, { term: numberIn(event) })}>
     <select class="input" aria-label=${t("{id}'s vote", { id })} aria-invalid=${invalid("voted_for")}
       @change=${(/** @type {Event} */ event) => act.change(place, { voted_for: inputOf(event).value || null })}>
       ${[null, ...candidates].map((name) =>
-        html`<option value=${name ?? ""} .selected=${live(name === row.voted_for)}>${name ?? "–"}</option>`
+        html`<option value=${name ?? ""} .selected=${live(name === row.voted_for)}>${
+          name ?? (row.leads ? `(${id})` : "–")
+        }</option>`
       )}
     </select>
     <input class="input" inputmode="numeric" maxlength="2" aria-label=${t("{id}'s commitIndex", { id })}
       aria-invalid=${invalid("commit")} placeholder="0" .value=${live(String(row.commit || ""))} @focus=${selectAll}
       @input=${(/** @type {Event} */ event) => act.change(place, { commit: numberIn(event) ?? 0 })}>
-    <label class="start-down">
+    <label class="start-flag">
+      <input type="checkbox" aria-label=${t("{id} is the leader", { id })} aria-invalid=${invalid("leads")}
+        .checked=${live(Boolean(row.leads))}
+        @change=${(/** @type {Event} */ event) => act.change(place, { leads: inputOf(event).checked })}>
+    </label>
+    <label class="start-flag">
       <input type="checkbox" aria-label=${t("{id} is down", { id })} .checked=${live(!row.up)}
         @change=${(/** @type {Event} */ event) => act.change(place, { up: !inputOf(event).checked })}>
     </label>
@@ -135,9 +143,10 @@ export function tableTemplate(rows, size, answer, act) {
   const lines = rows.map((row, place) => {
     const id = nameOf(place);
     const marks = marksOf(answer, id);
+    const term = answer?.terms?.[place] ?? highestTerm(rows);
     return html`
       <div class="start-row" role="group" aria-label=${id} data-place=${place}>
-        <b>${id}</b>${serverFields(rows, place, act, marks)}${logFields(row, place, act, marks)}
+        <b>${id}</b>${serverFields(rows, place, act, marks, term)}${logFields(row, place, act, marks)}
       </div>
     `;
   });
@@ -154,7 +163,9 @@ export function tableTemplate(rows, size, answer, act) {
   return html`
     <div class="start-table">
       <div class="start-row start-head" aria-hidden="true">
-        <b></b><span>${t("term")}</span><span>${t("vote")}</span><span>${t("commit")}</span><span>${t("down")}</span>
+        <b></b><span>${t("term")}</span><span>${t("vote")}</span><span>${t("commit")}</span><span>${t(
+          "leader",
+        )}</span><span>${t("down")}</span>
         <div class="start-log">${Array.from({ length: longest }, (_, at) => html`<span>${at + 1}</span>`)}</div>
       </div>
       ${lines}${others}

@@ -56,10 +56,64 @@ def test_an_unreachable_state_names_its_rule(client, servers, says, place, has_s
     assert not has_script or parse(answer["script"])
 
 
+def leader(log, term=None, **others):
+    return server(log, term, leads=True, **others)
+
+
+def test_a_leaders_next_heartbeat_can_be_played(client):
+    answer = check(client, leader([1, 3, 3]), server([1, 3], None), server([1], 7)).json()
+    assert (answer["terms"], answer["false_leaders"], answer["contradiction"]) == ([3, 3, 7], {}, None)
+    lines = "expect leader = S1; heartbeat S1; run 2s; expect leader = none and S1.term = 7 and S2.last_index <= 3"
+    assert run_silently(parse(answer["script"] + lines)).passed
+
+
+@pytest.mark.parametrize(
+    ("servers", "terms"),
+    [
+        ([leader([]), server([], None)], [1, 1]),
+        ([leader([1, 2]), server([1, 2, 2], None), server([1], None)], [3, 3, 3]),
+        ([leader([1], 8), server([1], None), server([1], 1)], [8, 8, 1]),
+        ([leader([1, 1], 1), leader([1, 2]), server([1], None)], [1, 2, 2]),
+    ],
+)
+def test_missing_terms_are_those_in_which_the_leaders_can_lead(client, servers, terms):
+    answer = check(client, *servers).json()
+    assert (answer["terms"], answer["false_leaders"]) == (terms, {})
+
+
+@pytest.mark.parametrize(
+    ("servers", "says"),
+    [
+        ([leader([1], up=False)], "S1 is down"),
+        ([leader([], 0)], "term 0"),
+        ([leader([], 1, voted_for="S2"), server([], 1)], "S1 voted for S2"),
+        ([leader([], 1), leader([], 1)], "can't both lead term 1"),
+        ([leader([2], 2), server([2, 2], 2)], "S2 has entry 2 from term 2"),
+        ([leader([], 2), server([1], 2, commit=1), server([1], 2)], "S2 has committed entry 1"),
+        ([leader([], 2), server([], 1), server([], 2, voted_for="S3")], "at most 1"),
+        ([leader([1, 3], 3), server([1, 2], 3), server([1, 1], 3)], "at most 1"),
+    ],
+)
+def test_a_false_leader_gets_a_reason_and_starts_as_a_follower(client, servers, says):
+    answer = check(client, *servers).json()
+    assert says in answer["false_leaders"]["S1"]
+    assert run_silently(parse(f"{answer['script']}expect leader = none")).passed
+
+
+def test_the_logs_keep_a_setups_times_and_combine_with_the_whiteboard(client):
+    setup = "cluster S1 S2 S3 pre_vote=on\nserver S2 log=9 election_timeout=70ms\nlink S1-S2 latency=5ms\n"
+    answer = check(client, leader([1]), server([], 1), setup=f"{setup}link S1-S3 latency=1s", whiteboard=True).json()
+    assert answer["script"].splitlines() == [
+        "cluster S1 S2 seed=1 fsync=0us pre_vote=on noop=off network=manual timers=manual variant=backs_up_one_by_one",
+        *("server S1 voted_for=S1 log=1 leader", "server S2 term=1 election_timeout=70ms", "link S1-S2 latency=5ms"),
+    ]
+
+
 @pytest.mark.parametrize(
     "body",
     [
         {"servers": []},
+        {"servers": [server([1], 1)], "setup": "fly"},
         {"servers": [server([1], 1)] * 10},
         {"servers": [server([0], 1)]},
         {"servers": [server([1] * 41, 1)]},
@@ -95,7 +149,7 @@ def test_a_server_that_is_down_can_be_elected_only_after_a_restart(client, down,
 def test_the_questions_are_answered_on_request(client):
     servers = [server(log, 4) for log in ([1, 2, 4], [1, 2], [1, 2], [1], [1, 3])]
     questions = {"find_run": True, "find_electable": True, "find_safe": True}
-    assert set(check(client, *servers).json()) == {"script", "contradiction"}
+    assert set(check(client, *servers).json()) == {"script", "contradiction", "terms", "false_leaders"}
 
     answer = check(client, *servers, **questions, variant=["E-06"]).json()
     assert (answer["verdict"], answer["contradiction"]) == ("possible", None)

@@ -15,15 +15,14 @@ export function ownTimeFields(draft, { servers, times, is_whiteboard }) {
    * @param {string} label
    */
   function field(name, label) {
-    const text = String(draft.changes.get(name) ?? draft.problems.get(name)?.value ?? times[name] ?? "");
-    // An answer about another field must not replace what is being typed, so the value is only set when it changes.
-    const isFocused = document.activeElement?.getAttribute("name") === name;
+    // An answer about another field must not replace what is being typed.
+    const focused = document.activeElement;
+    const typed = focused instanceof HTMLInputElement && focused.name === name ? focused.value : null;
+    const text = String(typed ?? draft.changes.get(name) ?? draft.problems.get(name)?.value ?? times[name] ?? "");
     const set = (/** @type {{target: HTMLInputElement}} */ { target }) => draft.change({ [name]: target.value });
     return html`
       <label>${name.replace("-", "–")}<input class="input mono" name="${name}" maxlength="40" aria-label="${label}"
-        aria-invalid="${String(draft.problems.has(name))}" .value="${isFocused
-          ? text
-          : live(text)}" @change="${set}"></label>
+        aria-invalid="${String(draft.problems.has(name))}" .value="${live(text)}" @change="${set}"></label>
     `;
   }
 

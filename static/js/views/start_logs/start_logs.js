@@ -4,7 +4,7 @@
 /** @import { Send, View, ViewModel } from "../../types/view.js" */
 
 import { button } from "../../page/buttons.js";
-import { html, mount } from "../../page/html.js";
+import { html, mount, render } from "../../page/html.js";
 import { createPopup } from "../../page/popup.js";
 import { t } from "../../words/translate.js";
 import { createEditorDialog } from "./dialog.js";
@@ -20,7 +20,7 @@ const isSandbox = (vm) =>
  */
 function createTimerMenu(send, current) {
   const options = { look: "sm", icon: "clock", "aria-haspopup": "menu" };
-  const opener = mount(button(t("Choose who starts an election"), () => popup.toggle(), options));
+  const opener = mount(button(html`<span></span>`, () => popup.toggle(), options));
   const popup = createPopup(opener, "timers", document.getElementById("overlay") ?? document.body);
 
   /**
@@ -74,6 +74,7 @@ export function createStartLogs(logs, send, watch) {
   /** @type {HTMLElement|null} */
   let legend = null;
   const timers = createTimerMenu(send, () => vm);
+  const timersLabel = /** @type {HTMLElement} */ (timers.querySelector("button > span"));
 
   /** @param {boolean} resumes */
   async function open(resumes) {
@@ -103,6 +104,8 @@ export function createStartLogs(logs, send, watch) {
         log.snapshot.index + log.entries.length === 0
       );
       legend?.toggleAttribute("hidden", isSandbox(vm) && isEmpty);
+      const hasLeader = Object.values(vm.state?.servers ?? {}).some(({ up, role }) => up && role === "leader");
+      render(hasLeader ? t("Send a heartbeat or start an election") : t("Choose who starts an election"), timersLabel);
       timers.toggleAttribute("hidden", !isSandbox(vm) || vm.state?.settings.timers !== "manual");
       if (!isSandbox(vm)) return panel.close();
       if (isRequested) open(true);

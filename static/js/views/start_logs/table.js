@@ -112,9 +112,7 @@ function serverFields(rows, place, act, marks, term) {
     <select class="input" aria-label=${t("{id}'s vote", { id })} aria-invalid=${invalid("voted_for")}
       @change=${(/** @type {Event} */ event) => act.change(place, { voted_for: inputOf(event).value || null })}>
       ${[null, ...candidates].map((name) =>
-        html`<option value=${name ?? ""} .selected=${live(name === row.voted_for)}>${
-          name ?? (row.leads ? `(${id})` : "–")
-        }</option>`
+        html`<option value=${name ?? ""} .selected=${live(name === row.voted_for)}>${name ?? "–"}</option>`
       )}
     </select>
     <input class="input" inputmode="numeric" maxlength="2" aria-label=${t("{id}'s commitIndex", { id })}

@@ -26,6 +26,8 @@ Deno.test("the two directions of a link combine into one appearance", () => {
     if (way === "S1S2") return { up: false };
     if (way === "S1S3" || way === "S3S1") return { up: false };
     if (way === "S2S3") return { latency: [2_400_000, 2_400_000] };
+    if (way === "S1S4") return { latency: [5_000, 5_000] };
+    if (way === "S1S5") return { latency: [350_000, 350_000] };
     if (way === "S3S4") return { loss: 30 };
     if (way === "S4S5") return { latency: [200_000, 500_000], loss: 0 };
     return null;
@@ -33,6 +35,7 @@ Deno.test("the two directions of a link combine into one appearance", () => {
   assert.equal(lookOf(state, "S1-S2"), "oneway");
   assert.equal(lookOf(state, "S1-S3"), "cut");
   assert.equal(lookOf(state, "S2-S3"), "slow");
+  assert.deepEqual([lookOf(state, "S1-S4"), lookOf(state, "S1-S5")], ["timed", "timed"]);
   assert.equal(lookOf(state, "S3-S4"), "lossy");
   assert.equal(lookOf(state, "S4-S5"), "up");
   assert.equal(pairsOf(state).length, 10);

@@ -73,7 +73,7 @@ export function linkMenu(id, vm, state) {
   const faults = [
     {
       icon: "clock",
-      says: t("Make slow…"),
+      says: t("Change the delay…"),
       key: "W",
       prompt: {
         title: t("A message on {id} takes", { id }),

@@ -12,7 +12,7 @@ import { statusOf } from "./status.js";
  * @property {string} b
  * @property {Link} there from a to b
  * @property {Link} back from b to a
- * @property {"up"|"slow"|"lossy"|"oneway"|"cut"} look
+ * @property {"up"|"timed"|"slow"|"lossy"|"oneway"|"cut"} look "timed" has its own delay, which is no longer than usual
  * @property {{latency_us: number|null, loss: number|null, duplicate: number|null}} odd
  */
 
@@ -26,10 +26,9 @@ const middle = (range) => (range[0] + range[1]) / 2;
  * @returns {Pair["odd"]}
  */
 function deviations(links, settings) {
-  const usual = middle(settings.latency);
   const latencies = links.flatMap((
     link,
-  ) => (link.latency && middle(link.latency) !== usual ? [middle(link.latency)] : []));
+  ) => (link.latency && `${link.latency}` !== `${settings.latency}` ? [middle(link.latency)] : []));
   /** @param {"loss"|"duplicate"} what */
   const worst = (what) => {
     const found = links.flatMap((link) => (link[what] !== null && link[what] !== settings[what] ? [link[what]] : []));
@@ -46,13 +45,15 @@ function deviations(links, settings) {
  * @param {Link} there
  * @param {Link} back
  * @param {Pair["odd"]} odd
+ * @param {Settings} settings
  * @returns {Pair["look"]}
  */
-function lookOf(there, back, odd) {
+function lookOf(there, back, odd, settings) {
   if (!there.up && !back.up) return "cut";
   if (!there.up || !back.up) return "oneway";
   if (odd.loss || odd.duplicate) return "lossy";
-  return odd.latency_us === null ? "up" : "slow";
+  if (odd.latency_us === null) return "up";
+  return odd.latency_us > middle(settings.latency) ? "slow" : "timed";
 }
 
 /** @type {WeakMap<Link[], {settings: Settings, pairs: Pair[]}>} */
@@ -75,7 +76,7 @@ export function pairsOf(state) {
       const back = byEnds.get(`${b}>${a}`);
       if (!there || !back) continue;
       const odd = deviations([there, back], state.settings);
-      pairs.push({ id: `${a}-${b}`, a, b, there, back, look: lookOf(there, back, odd), odd });
+      pairs.push({ id: `${a}-${b}`, a, b, there, back, look: lookOf(there, back, odd, state.settings), odd });
     }
   });
   known.set(state.links, { settings: state.settings, pairs });

@@ -30,7 +30,7 @@ const MARK = 9;
 function labelOf({ odd, look }) {
   if (look === "cut" || look === "oneway") return "";
   if (odd.loss) return t("loses {percent}%", { percent: odd.loss });
-  if (odd.latency_us !== null) return t("slow {duration}", { duration: formatDuration(odd.latency_us) });
+  if (odd.latency_us !== null) return formatDuration(odd.latency_us);
   return odd.duplicate ? t("doubles {percent}%", { percent: odd.duplicate }) : "";
 }
 

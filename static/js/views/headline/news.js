@@ -287,7 +287,7 @@ function describeStart(state) {
   const [[leader] = []] = leadersOf(state);
   const n = Object.keys(state.servers).length;
   if (n === 1) return "";
-  if (leader) return t("{id} is the leader.", { id: leader });
+  if (leader) return t("{id} leads term {term}.", { id: leader, term: state.servers[leader].term });
   const isNew = Object.values(state.servers).every(({ log }) => log.entries.length === 0 && log.snapshot.index === 0);
   return isNew
     ? t("{n:server|servers}, and no leader yet.", { n })

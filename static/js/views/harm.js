@@ -164,13 +164,31 @@ function culpritsOf(vm) {
   return rivalry && rivalry.servers.includes(culprits[0]) ? rivalry.servers : culprits;
 }
 
+/** What a server does under each rule that a lesson asks the learner to suppose. It follows that rule. */
+const SUPPOSED_RULES = new Map([
+  ["ack_before_fsync", t("answered too early")],
+  ["changes_before_own_commit", t("changed too early")],
+  ["compares_last_term_only", t("ignored the length")],
+  ["forgets_vote", t("forgot its vote")],
+  ["reads_before_own_commit", t("answered too early")],
+  ["skips_consistency_check", t("didn't compare logs")],
+  ["votes_for_any_log", t("didn't compare logs")],
+  ["votes_twice", t("voted twice")],
+]);
+
+/**
+ * Return what the culprits did, if a lesson's figure shows a rule that the learner has switched to.
+ * @param {ViewModel} vm
+ */
+const supposedRuleWording = (vm) => isStepFigure(vm) ? SUPPOSED_RULES.get(String(vm.state?.settings.variant)) : null;
+
 /**
  * Return a culprit's label. In the rounds of "Invent Raft" it has broken no rule, so the label says what it did.
  * @param {ViewModel} vm
  * @param {string} id
  */
 function blameWording(vm, id) {
-  if (!isInventing(vm)) return t("broke the rule");
+  if (!isInventing(vm)) return supposedRuleWording(vm) ?? t("broke the rule");
   return doubleVoters(vm).includes(id) ? t("voted twice") : t("caused this");
 }
 
@@ -184,8 +202,9 @@ const MAX_BLAME_LABELS = 3;
 export function wrongServers(vm) {
   const culprits = culpritsOf(vm);
   // In a crowded figure, one label stands for all the red rings.
+  const did = blameWording(vm, culprits[0]);
   const labels = culprits.length > MAX_BLAME_LABELS && isStepFigure(vm) && !isInventing(vm)
-    ? [[culprits[0], [t("all {n} broke the rule", { n: culprits.length }), t("broke the rule")]]]
+    ? [[culprits[0], [t("all {n} {did}", { n: culprits.length, did }), did]]]
     : culprits.map((id) => [id, [blameWording(vm, id)]]);
   return { ...harmedServers(vm), ...Object.fromEntries(labels) };
 }

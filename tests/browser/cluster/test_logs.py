@@ -82,7 +82,7 @@ def test_without_a_repair_match_index_and_next_index_appear_only_for_a_selected_
 def test_the_explanation_of_an_overwritten_commit_is_on_screen(new_context, server):
     lab = Lab(new_context(1280, 720).new_page()).enter(server.url, OVERWRITTEN)
     expect(lab.page.get_by_text("S1 and S2: a committed entry was overwritten.")).to_be_in_viewport(ratio=1)
-    expect(lab.logs.locator(".mx-band-h")).to_have_text("Committed")
+    expect(lab.logs.locator(".mx-band-h")).to_have_text("Counted as committed")
 
 
 def test_an_open_question_hides_the_size_of_the_majority(page, server):

@@ -52,7 +52,8 @@ export function describePast(id, vm, state) {
   if (has("DiskWiped")) texts.push([t("restarted with an empty disk"), t("lost its disk")]);
   else if (has("ServerRestarted")) texts.push([t("crashed and restarted"), t("restarted")]);
   else if (has("ServerResumed") && !server.paused) texts.push([t("was paused")]);
-  else if (healed.size > Object.keys(state.servers).length / 2) texts.push([t("was cut off")]);
+  // Below "receiving snapshot 11", the two labels would read as one sentence.
+  else if (healed.size > Object.keys(state.servers).length / 2 && !server.receiving) texts.push([t("was cut off")]);
   return texts;
 }
 

@@ -93,6 +93,8 @@ export const isGuaranteed = (state) => state.violations.length === 0 && state.se
  */
 export function bandWordings(state, isPlain) {
   if (isPlain) return [tc("band", "Acknowledged")];
+  // Under a broken rule, an entry that a leader has committed may be on a single disk.
+  if (state.violations.length > 0) return [t("Counted as committed"), t("Committed")];
   const promises = [t("Committed: every future leader has these"), t("Committed: on all future leaders")];
   return [...isGuaranteed(state) ? promises : [], t("Committed")];
 }

@@ -63,10 +63,13 @@ function ruleChips(vm, variants, send) {
  * @param {State["settings"]} settings
  * @param {boolean} isFull
  * @param {boolean} isGuided whether a lesson's buttons deliver the messages and fire the timers
+ * @param {State["settings"]} [first] the settings at the start of the run
  */
-function optionsOf({ pre_vote, check_quorum, network, timers }, isFull, isGuided) {
+function optionsOf({ pre_vote, check_quorum, network, timers }, isFull, isGuided, first) {
   const said = [];
-  if (pre_vote || (isFull && pre_vote !== undefined)) {
+  // A lesson that starts with PreVote only keeps returning servers quiet with it, and may not have taught it yet.
+  const isBackground = isGuided && first?.pre_vote;
+  if ((pre_vote && !isBackground) || (isFull && pre_vote !== undefined)) {
     said.push([
       pre_vote ? t("PreVote on") : t("PreVote off"),
       t("With PreVote, a server first asks whether it would get the votes. It starts a new term only if the answer is yes."),
@@ -155,7 +158,9 @@ export function createHeader(send, redraw) {
         rulebook().then(redraw, () => {});
       }
       // Logs imported from other implementations contain no settings.
-      const options = vm.recorded?.imported ? [] : optionsOf(settings, vm.full ?? false, vm.lesson !== null);
+      const options = vm.recorded?.imported
+        ? []
+        : optionsOf(settings, vm.full ?? false, vm.lesson !== null, vm.origin?.settings);
       const facts = isStepFigure(vm) ? figureFacts(vm, state).map((text) => [text]) : options;
       const chips = ruleChips(vm, settings.variant, send);
       const content = html`

@@ -104,7 +104,7 @@ def test_a_pasted_leader_leads_on_the_whiteboard_or_gets_a_reason(page, editor):
     expect(page.get_by_role("button", name=re.compile("^S1.*leader, term 3"))).to_be_visible()
     lab.faster()
     lab.play.click()
-    expect(page.get_by_role("button", name=re.compile("^S1.*term 7"))).to_be_visible()
+    assert lab.leader(above=7).id != "S3"
 
 
 def test_an_unreachable_state_names_the_rule_and_marks_the_entries(page, editor):

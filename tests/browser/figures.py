@@ -34,6 +34,7 @@ ESSENTIALS = {
     ("the-path-of-one-write", 3, "phone"): ['#stage [data-server=S1] :text("x=2")'],
     ("the-path-of-one-write", 6, "projector"): ['#stage [data-server=S2] .ballot:text("2, voted S4")'],
     ("the-election-restriction", 3, "phone"): ["#cell-S4-2:not(.clipped)", '.mx-band-h :text("future leader")'],
+    ("log-repair", 3, "phone"): ["#cell-S1-1:not(.clipped)", '.mx-band-h :text("Committed")'],
     ("log-repair", 4, "projector"): ["#cell-S1-1:not(.clipped)", '.mx-band-h :text("Committed")'],
     ("a-leader-that-does-not-know", 3, "phone"): ['#stage [data-server=S5] :text("was cut off")'],
     ("what-another-server-buys", 5, "projector"): ['#stage [data-server=S3] :text("restarted")'],

@@ -92,6 +92,9 @@ SETTINGS: Final[dict[str, Setting]] = {each.name: each.metadata["setting"] for e
 
 DEFAULTS: Final = Settings()
 
+ONE_BY_ONE: Final = "backs_up_one_by_one"
+"""The variant that lowers nextIndex as Figure 2 does. The whiteboard uses it."""
+
 TIMINGS: Final[dict[str, dict[str, Any]]] = {
     "lan": {key: getattr(DEFAULTS, key) for key in ("election_timeout", "heartbeat", "latency", "fsync")},
     "classroom": {
@@ -179,3 +182,8 @@ def format_setting(settings: Settings, key: str) -> str:
     if kind.startswith("off|") and not value:
         return "off"
     return {True: "on", False: "off"}[value] if isinstance(value, bool) else str(value)
+
+
+def breaks_rule(settings: Settings) -> bool:
+    """Return whether a variant departs from Figure 2, so that Raft's guarantees may not hold."""
+    return bool(settings.variant) and settings.variant != (ONE_BY_ONE,)

@@ -1,17 +1,14 @@
 """A script whose set-up can be changed while the rest of its text stays as it was written."""
 
 from dataclasses import dataclass, replace
-from typing import Final
 
 from raft_core.ids import NOBODY, ServerId
 from raft_core.script.parse import parse
 from raft_core.script.start import format_scenario
 from raft_core.script.words import statements
-from raft_core.settings import TIMINGS, Range, Settings, changed
+from raft_core.settings import ONE_BY_ONE, TIMINGS, Range, Settings, changed
 from raft_core.sim.intervention import ChangeLink
 from raft_core.sim.scenario import Scenario, ServerStart
-
-ONE_BY_ONE: Final = "backs_up_one_by_one"
 
 
 @dataclass(slots=True, frozen=True)

@@ -8,6 +8,7 @@ from raft_core.analysis.facts.reach import count, leaders_of, most_up_to_date, r
 from raft_core.ids import NOBODY, ServerId
 from raft_core.node import Node
 from raft_core.role import Leader, PreCandidate
+from raft_core.settings import breaks_rule
 from raft_core.sim.server import Server
 from raft_core.sim.world import World
 
@@ -52,7 +53,7 @@ def _find_heard_leader(world: World, candidate: Node) -> ServerId:
     """Return the leader that too many voters have just heard for a server to get their pre-votes or votes."""
     settings, leader = world.settings, next((one.id for one in leaders_of(world)), NOBODY)
     is_protected = isinstance(candidate.role, PreCandidate) or settings.leader_stickiness
-    if leader == NOBODY or not is_protected or settings.variant:
+    if leader == NOBODY or not is_protected or breaks_rule(settings):
         return NOBODY
     # During a transfer of leadership, voters do support another server.
     if isinstance(role := world.server(leader).node.role, Leader) and role.transfer_to != NOBODY:
@@ -71,7 +72,7 @@ def _find_newer_log(world: World, candidate: Node) -> ServerId:
     voters = [one for one in world.members() if candidate.configuration.is_voter(one.id)]
     own = candidate.log.last_term, candidate.log.last_index
     willing = [one.id for one in voters if (one.node.log.last_term, one.node.log.last_index) <= own]
-    if world.settings.variant or count(world, candidate, willing).is_reached:
+    if breaks_rule(world.settings) or count(world, candidate, willing).is_reached:
         return NOBODY
     reach = reach_of(world, candidate.id)
     refusing = [one for one in voters if one.id in reach and one.id not in willing]

@@ -15,6 +15,7 @@ from raft_core.node import Node
 from raft_core.quorum import majority
 from raft_core.role import Candidate, Leader
 from raft_core.rules.candidates import BY_TIMER
+from raft_core.settings import breaks_rule
 from raft_core.sim.world import World
 
 
@@ -50,7 +51,7 @@ class AvailabilityJudge:
         informed = self._leaders[0] if self._leaders else find_informed(world, self._nodes, self._removed)
         able = [leader for leader in self._leaders if self._has_quorum(leader) and not _hands_over(leader)]
         # A changed rule can stop a cluster, or let it commit, in ways that its state does not show.
-        if world.external is not None or world.settings.variant:
+        if world.external is not None or breaks_rule(world.settings):
             # Of two leaders in one term, the one with a majority matters.
             newest = [leader for leader in able if leader.current_term == informed.current_term]
             return self._result("unknown", newest[0] if newest else informed)

@@ -15,6 +15,7 @@ from raft_core.ids import NOBODY, SERVER_NAMES, ServerId, server_number
 from raft_core.node import Node
 from raft_core.phrase import Phrase
 from raft_core.role import PROBE, Candidate, Leader, PreCandidate
+from raft_core.settings import breaks_rule
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
 
@@ -135,7 +136,7 @@ def find_unaware(world: World, removed: list[ServerId], availability: Availabili
     settings, names = world.settings, [node.name for node in unaware]
     has_leaders = reaches_quorum(world, world.server(server_number(availability.informed)))
     # Only a cluster that can have a leader, and has no defence, is disrupted (dissertation 4.2.3).
-    if not has_leaders or settings.leader_stickiness or settings.pre_vote or settings.variant:
+    if not has_leaders or settings.leader_stickiness or settings.pre_vote or breaks_rule(settings):
         return Trouble("unaware", names)
     has_stood = any(node.current_term > node.log.last_term for node in unaware)
     return Trouble("disrupts" if has_stood else "will_disrupt", names)

@@ -38,6 +38,7 @@ from raft_core.log import NOOP, Log
 from raft_core.node import Node
 from raft_core.phrase import Phrase
 from raft_core.role import LEADER
+from raft_core.settings import breaks_rule
 from raft_core.sim.intervention import Restart
 
 
@@ -141,7 +142,7 @@ def explain_late_commit(history: History, event: CommitAdvanced) -> WhyAnswer | 
     index = next((each for each in indices if node.log.term_at(each) < node.current_term), 0)
     commit = find_commit(history, index, node.log.term_at(index)) if index else None
     period = history.period_of(node.current_term)
-    if commit is None or period is None or commit[1] >= period.elected or history.world(position).settings.variant:
+    if commit is None or period is None or commit[1] >= period.elected or breaks_rule(history.world(position).settings):
         return None
     entry, earlier = name_entry(node.log, index), server_name(commit[0])
     committed = moment_at(history, commit[1], Moments.committed(leader=earlier, entry=entry), commit[0])

@@ -20,6 +20,7 @@ from raft_core.log import COMMAND
 from raft_core.node import Node
 from raft_core.quorum import majority
 from raft_core.role import CANDIDATE, PRE_CANDIDATE
+from raft_core.settings import breaks_rule
 from raft_core.sim.intervention import ChangeMembership, ExpireElectionTimer, Restart
 
 
@@ -109,7 +110,7 @@ def _explain_challenge(history: History, period: LeaderPeriod) -> WhyAnswer | No
         says = Answers.term_not_newer(candidate=rival.name, term=rival.current_term)
     elif any(find_event(step, CandidateIgnored, period.leader) for step in history.steps(stood, position)):
         says = Answers.sticks()
-    elif world.settings.variant:
+    elif breaks_rule(world.settings):
         return None
     else:
         says = Answers.term_unheard(server=name, term=rival.current_term)
@@ -141,7 +142,7 @@ def _explain_waiting_entries(history: History, node: Node) -> Iterator[WhyAnswer
 def _explain_quorum(history: History, node: Node) -> WhyAnswer | None:
     """Explain the size of a leader's quorum after a change of members."""
     changes = [each.position for each in history.records if isinstance(each.intervention, ChangeMembership)]
-    if not changes or node.configuration.is_joint or history.world(history.position).settings.variant:
+    if not changes or node.configuration.is_joint or breaks_rule(history.world(history.position).settings):
         return None
     voters = len(node.configuration.voters)
     resized = [

@@ -24,6 +24,7 @@ from raft_core.ids import NOBODY, ServerId, server_name
 from raft_core.machine import name_request
 from raft_core.phrase import Phrase
 from raft_core.role import Leader
+from raft_core.settings import breaks_rule
 from raft_core.sim.client import Operation
 
 MAX_ATTEMPTS: Final = 40
@@ -217,7 +218,7 @@ def _explain_duration(history: History, read: Operation, last: int) -> WhyAnswer
         question = Questions.quick_read(name_request(read.command))
         return WhyAnswer(question, Answers.read_locally(), [find_origin(history, read)], read)
     is_slow = read.command.op == "get" and read.outcome == "ok" and read.completed_at_us > read.invoked_at_us
-    if not is_slow or read.read in ("local", "lease") or history.world(last).settings.variant:
+    if not is_slow or read.read in ("local", "lease") or breaks_rule(history.world(last).settings):
         return None
     first = find_wait_at(history.world(find_invocation(history, read)), read.command, read.server)
     says = Answers.read_confirmed() if read.read == "index" else Answers.read_logged()

@@ -27,6 +27,7 @@ from raft_core.ids import ServerId, server_name, server_names
 from raft_core.phrase import Phrase
 from raft_core.protocol.reasons import Because
 from raft_core.rules.objections import Objections
+from raft_core.settings import breaks_rule
 from raft_core.sim.intervention import Resume
 from raft_core.sim.step import BY_TIMER
 from raft_core.sim.world import World
@@ -79,7 +80,7 @@ def explain_vote(history: History, event: VoteGranted) -> WhyAnswer | None:
     says = Answers.vote_was_free(server=voter, candidate=candidate, term=event.term)
     if departures := describe_departures(history.run, position):
         says = explain_departure(history, departures[0])[0]
-    elif history.world(position).settings.variant or history.find_wipes(event.server):
+    elif breaks_rule(history.world(position).settings) or history.find_wipes(event.server):
         says = Answers.vote_seemed_free(server=voter, candidate=candidate, term=event.term)
     voted = moment_at(history, position, tell(event) or Answers.unknown(), event.server, event.candidate)
     return WhyAnswer(

@@ -4,6 +4,7 @@
 /** @import { ViewModel } from "../types/view.js" */
 /** @import { Item } from "./menus.js" */
 
+import { breaksRule } from "../raft/whiteboard.js";
 import { disruptsIfRemoved } from "../raft/members.js";
 import { isFreePlay } from "../state/view_model.js";
 import { list } from "../words/punctuation.js";
@@ -13,7 +14,7 @@ import { t } from "../words/translate.js";
  * Return whether removed servers are shut down by default. The harm of a changed rule often needs them to keep running.
  * @param {State} state
  */
-export const shutsDownByDefault = ({ settings }) => settings.variant.length === 0;
+export const shutsDownByDefault = ({ settings }) => !breaksRule(settings);
 
 /** @param {string} script */
 export const withShutdown = (script) => `${script} then=shutdown`;

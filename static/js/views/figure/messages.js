@@ -4,14 +4,13 @@
 /** @import { Event, State, Step } from "../../generated/state.js" */
 /** @import { ViewModel } from "../../types/view.js" */
 
+import { ONE_BY_ONE } from "../../raft/whiteboard.js";
 import { seconds } from "../../words/numbers.js";
 import { enumeration } from "../../words/punctuation.js";
 import { t } from "../../words/translate.js";
 import { entryAt, shortText } from "../logs/model.js";
 import { stepsOfFigure, targetsOf } from "./contents.js";
 
-/** With this variant, the leader ignores what a rejection says about the follower's log. */
-const WITHOUT_HINTS = "backs_up_one_by_one";
 const MAX_HINTS = 2;
 
 /**
@@ -101,7 +100,7 @@ function describeRejections(id, events, steps, { settings }) {
   const outdated = rejections.findLast(({ detail }) => detail?.key === "objections.old_term")?.step.cause.message;
   if (outdated) return [[t("refused {from}'s entries from term {term}", outdated), t("refused term {term}", outdated)]];
   if (rejections.length === 0) return [];
-  const hints = settings.variant.includes(WITHOUT_HINTS) ? [] : describeHints(id, steps);
+  const hints = settings.variant.includes(ONE_BY_ONE) ? [] : describeHints(id, steps);
   const indices = enumeration([...new Set(rejections.map((each) => String(each.prev_log_index)))]);
   return hints.length > 0
     ? hints

@@ -3,6 +3,7 @@
 /** @import { CommittedLog } from "../../raft/committed.js" */
 /** @import { Entry, Server, State } from "../../generated/state.js" */
 
+import { breaksRule } from "../../raft/whiteboard.js";
 import { el, setHidden, setProperty, setText } from "../../page/elements.js";
 import { isUnknown } from "../../raft/unknown.js";
 import { committedEntry, committedIn } from "../../raft/committed.js";
@@ -84,7 +85,7 @@ export function firstDoubleCommit(state, committed) {
  * Return whether Raft's guarantees hold for a run, as far as the lab knows.
  * @param {State} state
  */
-export const isGuaranteed = (state) => state.violations.length === 0 && state.settings.variant.length === 0;
+export const isGuaranteed = (state) => state.violations.length === 0 && !breaksRule(state.settings);
 
 /**
  * Return the wordings of the band's label, the longest first.

@@ -5,6 +5,7 @@
 /** @import { Box } from "./geometry.js" */
 /** @import { Ring } from "./layout.js" */
 
+import { breaksRule } from "../../raft/whiteboard.js";
 import { setAttribute, svg } from "../../page/elements.js";
 import { groupsOf } from "../../raft/links.js";
 import { MANUAL_FAILOVER, rivalConfigurations } from "../../raft/members.js";
@@ -50,7 +51,7 @@ function describeVerdict({ verdict, informed: id }) {
  * @returns {Side|null}
  */
 function previewSide(ids, state) {
-  if (!state.status || state.settings.variant.length > 0 || rivalConfigurations(state).length > 0) return null;
+  if (!state.status || breaksRule(state.settings) || rivalConfigurations(state).length > 0) return null;
   const counts = quorumsOfSide(state, ids).map(({ voters, needed }) => {
     const present = voters.filter((id) => ids.includes(id) && isWorking(state, id)).length;
     return { present, voters: voters.length, isEnough: present >= needed };

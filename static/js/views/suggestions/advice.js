@@ -2,6 +2,7 @@
 
 /** @import { State } from "../../generated/state.js" */
 
+import { breaksRule } from "../../raft/whiteboard.js";
 import { groupsOf } from "../../raft/links.js";
 import { changeInProgress, leaderOf, leadersOf, membershipStatus } from "../../raft/members.js";
 import { quorumsOf } from "../../raft/quorum.js";
@@ -79,7 +80,7 @@ export function instruction({ id, how }, state, isBegun, isPlaying) {
   const isJoint = Object.keys(state.servers).some((one) =>
     ["joining", "leaving"].includes(membershipStatus(state, one))
   );
-  if (state.settings.variant.length > 0 || state.violations.length > 0 || isJoint || changeInProgress(state)) {
+  if (breaksRule(state.settings) || state.violations.length > 0 || isJoint || changeInProgress(state)) {
     return null;
   }
   const first = prerequisiteOf(id, state, isBegun);

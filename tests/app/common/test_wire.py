@@ -69,6 +69,8 @@ LEGAL: list[dict[str, Any]] = [
     {"type": "sweep", **SWEEP},
     {"type": "preview_move", **SWEEP, "time_us": None, "with_raft": False},
     {"type": "move_action", **SWEEP, "time_us": 4_000_000, "with_raft": True},
+    {"type": "next_stop", "request": 5, "topic": "server:S2"},
+    {"type": "find_decision", "request": 5, "branch": "main", "position": 3},
     {"type": "explain", "request": 5, "branch": "main", "position": 3, **SUBJECT},
     {"type": "explain", "request": 5, "branch": "main", "position": 3, **SUBJECT, "server": "S4", "index": 2},
     {"type": "answer", "request": 6, "question": "who", "choice": "a"},

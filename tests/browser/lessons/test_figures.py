@@ -33,7 +33,9 @@ def test_a_figure_leaves_with_its_moment_and_comes_back(page, server):
     lab.lesson.get_by_role("button", name="Watch it again").focus()
     page.keyboard.press("ArrowLeft")
     expect(notes).to_have_count(0)
-    expect(page.locator("[data-faded]")).to_have_count(0)
+    # The event before is a decision, which fades only the logs that it isn't about.
+    expect(page.locator(".decision-label").first).to_be_visible()
+    expect(lab.stage.locator("[data-faded]")).to_have_count(0)
     for button in ("Show the figure", "Watch it again"):
         lab.lesson.get_by_role("button", name=button).click()
         expect(notes).to_have_count(2)

@@ -6,7 +6,7 @@
  */
 
 const SOLID = `.node > :is(.body, .badge, .timer), .tag rect, .tag circle, .msg .shape, .xmark, .cell, .snap, .pointed,
-  .mx-band-h, .mx-voters > *, .sent > i, .band, .fbar, .fall-bar, .mk, .ccard, .minimap, button, input, [data-picture] :is(svg, figure, :empty), .insp-f :is(svg, canvas),
+  .mx-band-h, .mx-voters > *, .sent > i, .mx-progress > b, .band, .fbar, .fall-bar, .mk, .ccard, .minimap, button, input, [data-picture] :is(svg, figure, :empty), .insp-f :is(svg, canvas),
   .dash-plot, [data-solid]`;
 /** These include the labels of entries that have scrolled under the headers of their rows. */
 const IGNORED = ".vh, .overlay, .toasts, .cell.clipped > *, .mx-h.clipped";

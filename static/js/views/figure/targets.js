@@ -122,7 +122,9 @@ function unfocused(figure) {
 function uninvolved({ labels, servers }) {
   if (!labels.some(({ targets }) => targets.some((target) => /:|\.snapshot/.test(target)))) return [];
   const others = servers.map((id) => `[data-server="${id}"]`).join();
-  return [...document.querySelectorAll(`.mx-row[data-server]:not(${others}) > :is(.cell, .snap, .front)`)];
+  return [
+    ...document.querySelectorAll(`.mx-row[data-server]:not(${others}) > :is(.cell, .snap, .front, .mk, .mx-progress)`),
+  ];
 }
 
 /**

@@ -38,7 +38,7 @@ export function setupOfRun(state) {
     `variant=${settings.variant.join(",") || "none"}`,
   ];
   const timeouts = Object.entries(servers).flatMap(([id, { election_timeout_us: own }]) =>
-    own ? [`server ${id} election_timeout=${exactRange(own)}`] : []
+    own ? [["server", id, `election_timeout=${exactRange(own)}`].join(" ")] : []
   );
   const delays = pairsOf(state).flatMap(({ id, there, back }) => {
     if (there.latency && `${there.latency}` === `${back.latency}`) {

@@ -2,6 +2,7 @@
 
 /** @import { Send, ViewModel } from "../../types/view.js" */
 
+import { windowIs } from "../../page/window.js";
 import { html, mount, render } from "../../page/html.js";
 import { scale } from "../../page/projector.js";
 import { mayMove } from "../../state/timing.js";
@@ -21,7 +22,9 @@ export function createTimingOffer(timeline, send) {
      */
     draw(vm, playhead) {
       const isSelected = vm.selection?.kind === "event" && vm.selection.position === vm.position;
-      const isOffered = isSelected && !vm.playing && !playhead.hidden && mayMove(vm, vm.step);
+      // On a phone, the offer would cover the marks in the logs. The answer in Why has it too.
+      const isOffered = isSelected && !vm.playing && !(vm.decision && windowIs("tabbed")) && !playhead.hidden &&
+        mayMove(vm, vm.step);
       if (node.hidden !== !isOffered) node.hidden = !isOffered;
       if (!isOffered) return;
       const x = playhead.getBoundingClientRect().left - timeline.getBoundingClientRect().left;

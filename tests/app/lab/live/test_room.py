@@ -95,7 +95,16 @@ async def test_watcher_has_read_only_access(make_settings: MakeSettings) -> None
     ):
         error = await refused(room, watcher, **frame)
         assert error.code == "watching"
-        assert error.legal == ["seek", "resume", "explain", "diagnose", "preview", "sweep", "preview_move"]
+        assert error.legal == [
+            "seek",
+            "resume",
+            "explain",
+            "find_decision",
+            "diagnose",
+            "preview",
+            "sweep",
+            "preview_move",
+        ]
     keyframe = await ask(room, watcher, type="seek", request=1, branch="main", position=0)
     assert keyframe["type"] == "keyframe"
 

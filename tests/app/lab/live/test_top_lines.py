@@ -156,7 +156,7 @@ def test_the_reason_for_a_refusal_goes_once_the_server_follows_that_candidate():
     script = "cluster S1 S2 S3 timers=manual; server S3 term=1 log=1; server S1 term=1; timeout S1; settle"
     [texts] = told([broadcast_of(script)[1]], names={}, opened=[], layout={"subjects": ["votes"]}, subjects=["votes"])
     labels = [" ".join(each["tags"]["S3"]) for each in texts]
-    assert any("refused S1 (log is" in label for label in labels)
+    assert any("refused S1 (S1's log is" in label for label in labels)
     assert "refused S1" in labels[-1]
     assert "log is" not in labels[-1]
 

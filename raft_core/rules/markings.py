@@ -35,13 +35,13 @@ class Compares(Texts):
     no_entry = Text("{server} has no entry {index} from term {term}")
     smaller = Text("min(leaderCommit {commit}, last new entry {index}) = {value}")
     log_ends = Text("{follower} rejected, and its log ends at {last}")
-    conflict_starts = Text("{follower} rejected, and its term {term} starts at index {first}")
+    conflict_starts = Text("{follower} rejected, and its entries from term {term} start at {first}")
     one_earlier = Text("{follower} rejected prevLogIndex {index}")
     share = Text("{who}: {count} of {voters}, needs {needed}")
     no_share = Text("none of {voters}, needs {needed}")
     joint_shares = Text("old voters {old}; new voters {new}")
-    copies = Text("it's on {shares}")
-    confirmed = Text("read index {index} is confirmed by {shares}")
+    copies = Text("{server} knows of copies on {shares}")
+    confirmed = Text("leadership confirmed by {shares}; read index {index}")
     answered = Text("recent replies from {shares}")
     own_term = Text("entry {index} is from term {term}, which {server} leads")
     older_term = Text("entry {index} is from term {theirs}, but {server} leads term {term}")
@@ -226,9 +226,12 @@ def _mark_supporters(kind: MarkKind, tally: Tally, index: int = 0) -> tuple[Mark
     return tuple(MarkedValue(kind, server, index) for server in tally.supporters)
 
 
-def copies(_: Node, tally: Tally) -> Marking:
+def copies(node: Node, tally: Tally) -> Marking:
     """Mark the copies of an entry that the leader counts."""
-    return Marking(Compares.copies(_describe_shares(tally)), _mark_supporters("copy", tally, tally.subject))
+    return Marking(
+        Compares.copies(server=node.name, shares=_describe_shares(tally)),
+        _mark_supporters("copy", tally, tally.subject),
+    )
 
 
 def entry_term(node: Node, index: int) -> Marking:

@@ -381,7 +381,7 @@ class DecisionLabel(Document):
     A "remark" and a "message", which says what a message carried, may have no reason.
     """
 
-    look: Literal["yes", "no", "remark", "message"]
+    look: Literal["yes", "no", "change", "remark", "message"]
     says: str
     reason: str
     targets: list[Annotated[str, Field(pattern=r"^S\d(:\d+(\.\.\d+)?|\.(log|snapshot|removed))?$")]]

@@ -8,7 +8,7 @@ from app.common.languages import Words
 from app.common.wire.browser import Explain, Preview, WhatIf
 from app.common.wire.server import CauseAnswer, CauseMoment, DecidingStep
 from app.learning.explain.client_words import ClientWords
-from app.learning.explain.decisions import find_decision
+from app.learning.explain.decisions import decision_document
 from app.learning.explain.why import account
 from app.learning.lessons import Progress
 from raft_core import event as happened
@@ -77,7 +77,9 @@ def answer_documents(run: Run, answers: list[WhyAnswer], words: Words, subject: 
     for answer in answers:
         t = words_for(run, answer, words)
         moments = [_moment_document(run, answer, moment, t) for moment in answer.moments]
-        decided = _step_document(run, answer, max(subject.position, subject.now), words) if answer.decided_at else None
+        yield
+        shown_at = max(subject.position, subject.now, answer.decided_at)
+        decided = (yield from _step_document(run, answer, shown_at, words)) if answer.decided_at else None
         documents.append(
             CauseAnswer(
                 question=t(answer.question),
@@ -97,10 +99,12 @@ def words_for(run: Run, answer: WhyAnswer, words: Words) -> Words:
     return ClientWords(words, run.world(answer.moments[-1].position))
 
 
-def _step_document(run: Run, answer: WhyAnswer, shown_at: int, t: Words) -> DecidingStep:
+def _step_document(run: Run, answer: WhyAnswer, shown_at: int, t: Words) -> Work[DecidingStep]:
     position, kind = answer.decided_at, DECISION_KINDS.get(type(answer.about))
     verdicts, wrong = run.session.timeline.explain(run.branch, position), run.status.at(position).wrong_answers
-    told = account(run.world(position), run.step(position), None, verdicts, t, wrong)
+    before, step = run.world(position - 1), run.step(position)
+    told = account(run.world(position), step, None, verdicts, t, wrong)
+    yield
     return DecidingStep(
         position=position,
         server=told.server,
@@ -108,8 +112,8 @@ def _step_document(run: Run, answer: WhyAnswer, shown_at: int, t: Words) -> Deci
         text=told.text,
         source=told.source,
         verdicts=told.verdicts,
-        decision=find_decision(run.session.timeline, run.branch, position, t, kind, shown_at),
-        shown_at=max(position, shown_at),
+        decision=decision_document(before, step, verdicts, run.world(shown_at), t, kind),
+        shown_at=shown_at,
     )
 
 

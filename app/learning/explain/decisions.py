@@ -15,15 +15,13 @@ from raft_core.sim.timeline import Branch, Timeline
 from raft_core.sim.world import World
 
 
-def find_decision(
-    timeline: Timeline, branch: Branch, position: int, t: Words, kind: DecisionKind | None = None, shown_at: int = 0
-) -> DecisionFigure | None:
-    """Return a step's decision, preferably of one kind, for the picture of that step or of the later `shown_at`."""
+def find_decision(timeline: Timeline, branch: Branch, position: int, t: Words) -> DecisionFigure | None:
+    """Return the figure of a step's decision. For a student's program, that is what Raft's rule decides."""
     if (step := timeline.step(branch, position)) is None:
         return None
     before, after = timeline.world(branch, position - 1), timeline.world(branch, position)
     if (verdicts := timeline.explain(branch, position)) or timeline.start.external is None or not step.cause.server:
-        return decision_document(before, step, verdicts, timeline.world(branch, max(position, shown_at)), t, kind)
+        return decision_document(before, step, verdicts, after, t)
     answer = account_of(before, after, step.cause.server, timeline.steps(branch)[: position - 1])
     decision = answer.find_decision(after) if answer is not None else None
     return DecisionFigure.model_validate(describe_decision(decision, after, t)) if decision is not None else None
@@ -32,7 +30,7 @@ def find_decision(
 def decision_document(
     before: World, step: Step, verdicts: Sequence[Verdict], shown: World, t: Words, kind: DecisionKind | None = None
 ) -> DecisionFigure | None:
-    """Return the figure of the decision among a step's verdicts, in the world that is `shown`."""
+    """Return the figure of a decision among a step's verdicts, preferably of one kind, in the world that is `shown`."""
     if not (decisions := list_decisions(before, step, verdicts)):
         return None
     decision = next((each for each in decisions if each.kind == kind), decisions[0])

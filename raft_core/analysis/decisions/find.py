@@ -17,7 +17,7 @@ from raft_core.rules.append_entries import Merge
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
 
-Look: TypeAlias = Literal["yes", "no", "remark", "message"]
+Look: TypeAlias = Literal["yes", "no", "change", "remark", "message"]
 DecisionKind: TypeAlias = Literal["vote", "entries", "retry", "commit", "follower_commit", "term", "read", "snapshot"]
 
 
@@ -138,10 +138,12 @@ class _ServerDecisions:
 
     def _step_down(self) -> Iterator[MarkedDecision]:
         if (verdict := self.last.get("stays_in_office")) and not verdict.holds:
-            yield self._decision("term", self._judge(verdict, Decides.stays, Decides.steps_down))
+            yield self._decision(
+                "term", replace(self._judge(verdict, Decides.stays, Decides.steps_down), look="change")
+            )
         elif (verdict := self.last.get("steps_down")) and not isinstance(self.node.role, Follower):
             says = self._say(Decides.steps_down if verdict.holds else Decides.stays)
-            yield self._decision("term", _label(False, says, find_deciding_clause(verdict)))
+            yield self._decision("term", replace(_label(False, says, find_deciding_clause(verdict)), look="change"))
 
     def _entries(self) -> Iterator[MarkedDecision]:
         """Yield the consistency check, with what it has deleted, and the follower's new commitIndex."""
@@ -187,7 +189,7 @@ class _ServerDecisions:
             progress = role.progress[reply.source]
             after = max(progress.match_index + 1, int(verdict.value))
             says = self._say(Decides.goes_back, before=progress.next_index, after=after)
-            yield self._decision("retry", _label(False, says, verdict.clauses[0]))
+            yield self._decision("retry", replace(_label(False, says, verdict.clauses[0]), look="change"))
 
     def _commit(self, verdict: Verdict) -> MarkedDecision:
         """Return the copies that a leader has counted, and the entry's term if it matters."""
@@ -197,7 +199,9 @@ class _ServerDecisions:
             find_deciding_clause(verdict),
         )
         if deciding.holds or deciding is counted:
-            says = self._say(Decides.commits if verdict.holds else Decides.cannot_commit, index=index)
+            # The rule looks at the first uncommitted entry, although the reply may have been about a later one.
+            waits = Decides.cannot_commit_first if index < self.node.log.last_index else Decides.cannot_commit
+            says = self._say(Decides.commits if verdict.holds else waits, index=index)
             labels = [_label(verdict.holds, says, counted)]
         else:
             labels = [

@@ -5,7 +5,6 @@ An action that has an event of its own, such as a crash, gets that event's sente
 
 from collections import Counter
 from collections.abc import Iterable
-from dataclasses import replace
 from functools import reduce
 from typing import Final
 
@@ -259,7 +258,10 @@ def _describe_moves(steps: list[Step]) -> list[Phrase]:
     sides: dict[tuple[ServerId, ...], list[ClientMoved]] = {}
     for move in last.values():
         sides.setdefault(tuple(move.unreached), []).append(move)
-    moves = [replace(side[0], client=listed([each.client for each in side])) for side in sides.values()]
+    moves = [
+        ClientMoved(listed([each.client for each in side]), side[0].reached, side[0].unreached)
+        for side in sides.values()
+    ]
     return [says for says in map(tell, moves) if says]
 
 

@@ -367,7 +367,7 @@
  *
  * A "remark" and a "message", which says what a message carried, may have no reason.
  * @typedef {object} DecisionLabel
- * @property {"yes"|"no"|"remark"|"message"} look
+ * @property {"yes"|"no"|"change"|"remark"|"message"} look
  * @property {string} says
  * @property {string} reason
  * @property {string[]} targets

@@ -8,7 +8,7 @@ import { boxesIn, gapBetween, lengthOf, shortLines } from "./placement.js";
  * @import { Scene, Size, Targets } from "./placement.js"
  */
 
-const GRID = 8;
+const [COARSE, FINE] = [12, 3];
 /** The distance that a label keeps from marks and from other labels. */
 const MARGIN = 7;
 /** A longer line would cross too much of the picture. */
@@ -34,6 +34,60 @@ function hiddenArea(label, boxes) {
 }
 
 /**
+ * Return the mean distance of a box from the nearest box of each target.
+ * @param {Box} box
+ * @param {Targets} targets
+ */
+function distanceOf(box, targets) {
+  let sum = 0;
+  for (const boxes of targets) {
+    let least = Infinity;
+    for (const target of boxes) least = Math.min(least, gapBetween(box, target));
+    sum += least;
+  }
+  return sum / Math.max(1, targets.length);
+}
+
+/**
+ * Search a coarse grid, and then a fine one around its best place.
+ * @param {Size[]} sizes
+ * @param {Targets} targets
+ * @param {Omit<Scene, "texts">} scene
+ * @param {Box[]} kept
+ * @returns {Box|null}
+ */
+function findPlace(sizes, targets, { panes, solid, faint }, kept) {
+  let best = /** @type {{box: Box, pane: Box, size: Size, base: number}|null} */ (null);
+  let lowest = Infinity;
+  /** @type {(area: Box, pane: Box, size: Size, base: number, grid: number) => void} */
+  const search = (area, pane, size, base, grid) => {
+    const [hard, soft] = [solid, faint].map((boxes) => boxes.filter((other) => overlaps(area, other)));
+    for (const box of boxesIn(area, size, grid)) {
+      const cost = base + distanceOf(box, targets);
+      if (cost >= lowest || kept.some((other) => overlaps(box, other, MARGIN))) continue;
+      const total = cost + SOLID * hiddenArea(box, hard) + FAINT * hiddenArea(box, soft);
+      if (total < lowest) [best, lowest] = [{ box, pane, size, base }, total];
+    }
+  };
+  const isMarked = (/** @type {Box} */ pane) => targets.flat().some((target) => overlaps(pane, target));
+  for (const outer of panes.toSorted((a, b) => Number(isMarked(b)) - Number(isMarked(a)))) {
+    const pane = { ...outer, left: outer.left + 3, right: outer.right - 2, top: outer.top + 2 };
+    const away = isMarked(outer) ? 0 : OTHER_PANE;
+    if (away < lowest) sizes.forEach((size, rank) => search(pane, pane, size, away + NARROWER * rank, COARSE));
+  }
+  if (!best) return null;
+  const { box, pane, size, base } = best;
+  const around = {
+    left: Math.max(pane.left, box.left - COARSE),
+    right: Math.min(pane.right, box.right + COARSE),
+    top: Math.max(pane.top, box.top - COARSE),
+    bottom: Math.min(pane.bottom, box.bottom + COARSE),
+  };
+  search(around, pane, size, base, FINE);
+  return best.box;
+}
+
+/**
  * Return the best place for a label, and its lines. Return null only if no pane has room beside the marks.
  * @param {Size[]} sizes the shapes that the label can have, the preferred one first
  * @param {Targets} all
@@ -45,26 +99,7 @@ export function placeLabel(sizes, all, { panes, solid, faint }, kept) {
   // A target may have scrolled out of its pane.
   const isInPane = (/** @type {Box} */ target) => panes.some((pane) => overlaps(pane, target));
   const targets = all.map((boxes) => boxes.filter(isInPane)).filter((boxes) => boxes.length > 0);
-  const distanceOf = (/** @type {Box} */ box) =>
-    targets.reduce((sum, boxes) => sum + Math.min(...boxes.map((target) => gapBetween(box, target))), 0) /
-    Math.max(1, targets.length);
-  const places = panes.flatMap((pane) => {
-    const area = { ...pane, left: pane.left + 3, right: pane.right - 2, top: pane.top + 2 };
-    const away = targets.flat().some((target) => overlaps(pane, target)) ? 0 : OTHER_PANE;
-    return sizes.flatMap((size, rank) =>
-      Array.from(boxesIn(area, size, GRID), (box) => ({ box, cost: away + distanceOf(box) + NARROWER * rank }))
-    );
-  }).sort((a, b) => a.cost - b.cost);
-  /** @type {Box|null} */
-  let best = null;
-  let lowest = Infinity;
-  for (const { box, cost } of places) {
-    if (cost >= lowest) break;
-    if (kept.some((other) => overlaps(box, other, MARGIN))) continue;
-    const total = cost + SOLID * hiddenArea(box, solid) + FAINT * hiddenArea(box, faint);
-    if (total < lowest) [best, lowest] = [box, total];
-  }
-  const box = best;
+  const box = findPlace(sizes, targets, { panes, solid, faint }, kept);
   if (!box) return null;
   const nearest = (/** @type {Box[]} */ boxes) =>
     boxes.map((target) => shortLines(box, target)[0]).reduce((a, b) => lengthOf(b) < lengthOf(a) ? b : a);

@@ -62,6 +62,8 @@ export function createLabels(root, panes, beforeDraw) {
   const spoken = mount(html`<p class="vh floats"></p>`);
   /** @type {{label: DecisionLabel, node: HTMLElement}[]} */
   let shown = [];
+  /** The boxes for which the labels were placed. They stay where they are until one of those moves. */
+  let placedFor = "";
 
   function draw() {
     beforeDraw();
@@ -69,6 +71,9 @@ export function createLabels(root, panes, beforeDraw) {
     if (shown.length === 0) return;
     const measure = createRuler(root, scale());
     const targets = shown.map(({ label }) => measureTargets(label, measure));
+    const boxes = JSON.stringify([targets, panes().map((pane) => measure(pane.getBoundingClientRect()))]);
+    if (boxes === placedFor) return;
+    placedFor = boxes;
     const [scene, kept] = [measureScene(panes(), measure), targets.flat(2)];
     const sizes = shown.map(({ node }) => sizesOf(node, WIDTHS));
     const drawn = shown.flatMap(({ node }, i) => {
@@ -88,9 +93,14 @@ export function createLabels(root, panes, beforeDraw) {
     if (!decision && shown.length === 0) return;
     for (const node of [lines, spoken, ...shown.map(({ node }) => node)]) node.remove();
     shown = decision?.labels.map((label) => ({ label, node: drawLabel(label) })) ?? [];
+    placedFor = "";
     spoken.textContent = decision?.spoken ?? "";
     if (decision) root.append(lines, ...shown.map(({ node }) => node), spoken);
     watch(decision ? panes() : []);
-    draw();
+    // The step is painted first.
+    beforeDraw();
+    for (const { node } of shown) node.style.visibility = "hidden";
+    render(null, lines);
+    requestAnimationFrame(() => setTimeout(draw));
   };
 }

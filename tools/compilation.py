@@ -47,6 +47,7 @@ LEFT_OUT: Final = (
     "sim/__init__.py",
     "sim/blocking.py",
     "sim/intervention/texts.py",
+    "sim/starting_leaders.py",
     "descriptions/",
     "text.py",
     "trace/read.py",

@@ -17,6 +17,7 @@ class Compares(Texts):
     """The labels of comparisons. Each stands below a decision. A `sign` is <, =, > or ≠."""
 
     terms = Text("{sender}'s term {theirs} {sign} {server}'s {own}")
+    proposed_term = Text("{sender}'s proposed term {theirs} {sign} {server}'s term {own}, and must be greater")
     voted = Text("{server} voted for {candidate} in term {term}")
     own_vote = Text("{server} voted for itself in term {term}")
     kept_vote = Text("{server}'s vote still belongs to {candidate}")
@@ -33,6 +34,7 @@ class Compares(Texts):
     in_snapshot = Text("index {index} is in {server}'s snapshot, so it matches")
     terms_at = Text("index {index}: {sender}'s term {theirs} {sign} {server}'s {own}")
     no_entry = Text("{server} has no entry {index} from term {term}")
+    first_only = Text("only the first new entry is compared; {comparison}")
     smaller = Text("min(leaderCommit {commit}, last new entry {index}) = {value}")
     log_ends = Text("{follower} rejected, and its log ends at {last}")
     conflict_starts = Text("{follower} rejected, and its entries from term {term} start at {first}")
@@ -40,7 +42,7 @@ class Compares(Texts):
     share = Text("{who}: {count} of {voters}, needs {needed}")
     no_share = Text("none of {voters}, needs {needed}")
     joint_shares = Text("old voters {old}; new voters {new}")
-    copies = Text("{server} knows of copies on {shares}")
+    copies = Text("{server} counts copies on {shares}")
     confirmed = Text("leadership confirmed by {shares}; read index {index}")
     answered = Text("recent replies from {shares}")
     own_term = Text("entry {index} is from term {term}, which {server} leads")
@@ -98,6 +100,12 @@ def terms(node: Node, message: Message) -> Marking:
     """Mark a message's term and the server's."""
     label = _compare(Compares.terms, node, message, message.term, node.current_term)
     return Marking(label, (sent("term", message, value=message.term), own_term(node)))
+
+
+def proposed_term(node: Node, request: RequestVote | PreVote) -> Marking:
+    """Mark the term in which a pre-candidate would stand, and the server's."""
+    label = _compare(Compares.proposed_term, node, request, request.term, node.current_term)
+    return terms(node, request)._replace(label=label)
 
 
 def vote(node: Node, _: object) -> Marking:

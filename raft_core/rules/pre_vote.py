@@ -106,7 +106,7 @@ MAY_GRANT_PRE_VOTE: Final = Judgement[Node, Approach](
             "{approach.request.term} > {node.current_term}",
             "{approach.request.term} ≤ {node.current_term}",
             objection=old_term,
-            marks=lambda node, approach: markings.terms(node, approach.request),
+            marks=lambda node, approach: markings.proposed_term(node, approach.request),
         ),
         Clause(
             "leader_gone",

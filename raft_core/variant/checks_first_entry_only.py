@@ -20,7 +20,8 @@ def _by_the_first(node: Node, request: AppendEntries) -> Merge:
 
 
 def _mark(node: Node, request: AppendEntries, _: Merge) -> Marking:
-    return Marking(None, markings.new_entries(node, request, 1).marks)
+    first = markings.new_entries(node, request, 1)
+    return first._replace(label=markings.Compares.first_only(first.label or ""))
 
 
 def _change(rules: Rules) -> Rules:

@@ -4,6 +4,7 @@ from dataclasses import replace
 from typing import Final
 
 from raft_core.explain import Clause, choosing, with_clause
+from raft_core.marks import Marking
 from raft_core.messages import AppendEntriesReply, InstallSnapshotReply, Message
 from raft_core.node import Node
 from raft_core.role import Leader
@@ -19,15 +20,19 @@ def _observed_term(node: Node, message: Message) -> int:
     return max(node.current_term, message.term) if _reads_term(node, message) else node.current_term
 
 
+def _mark(node: Node, message: Message) -> Marking:
+    return markings.terms(node, message) if _reads_term(node, message) else markings.role(node, message)
+
+
 def _change(rules: Rules) -> Rules:
     clause = Clause(
         "newer_term",
         "5.1",
         "Does it notice the newer term?",
-        _reads_term,
+        lambda node, message: _reads_term(node, message) and message.term > node.current_term,
         "{message.term} > {node.current_term}",
         "{node.name} is the leader and ignores term {message.term} in a reply",
-        marks=markings.role,
+        marks=_mark,
     )
     return replace(
         rules,

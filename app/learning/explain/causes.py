@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Final
-
 from app.common.languages import Words
 from app.common.wire.browser import Explain, Preview, WhatIf
 from app.common.wire.server import CauseAnswer, CauseMoment, DecidingStep
@@ -11,8 +9,6 @@ from app.learning.explain.client_words import ClientWords
 from app.learning.explain.decisions import decision_document
 from app.learning.explain.why import account
 from app.learning.lessons import Progress
-from raft_core import event as happened
-from raft_core.analysis.decisions.find import DecisionKind
 from raft_core.analysis.reruns.run import Run
 from raft_core.analysis.why.alternative import is_own_request
 from raft_core.analysis.why.effect_texts import Effects
@@ -21,15 +17,6 @@ from raft_core.analysis.why.model import CausalMoment, Subject, WhyAnswer
 from raft_core.analysis.work import Work
 from raft_core.ids import NOBODY, server_name, server_number
 from raft_core.sim.world import World
-
-DECISION_KINDS: Final[dict[type, DecisionKind]] = {
-    happened.VoteGranted: "vote",
-    happened.VoteRefused: "vote",
-    happened.PreVoteAnswered: "vote",
-    happened.EntriesRejected: "entries",
-    happened.EntriesTruncated: "entries",
-}
-"""The decision to draw for an answer about an event, because its step may also have made a leader step down."""
 
 
 def subject_of(frame: Explain | Preview | WhatIf) -> Subject:
@@ -100,7 +87,7 @@ def words_for(run: Run, answer: WhyAnswer, words: Words) -> Words:
 
 
 def _step_document(run: Run, answer: WhyAnswer, shown_at: int, t: Words) -> Work[DecidingStep]:
-    position, kind = answer.decided_at, DECISION_KINDS.get(type(answer.about))
+    position = answer.decided_at
     verdicts, wrong = run.session.timeline.explain(run.branch, position), run.status.at(position).wrong_answers
     before, step = run.world(position - 1), run.step(position)
     told = account(run.world(position), step, None, verdicts, t, wrong)
@@ -112,7 +99,7 @@ def _step_document(run: Run, answer: WhyAnswer, shown_at: int, t: Words) -> Work
         text=told.text,
         source=told.source,
         verdicts=told.verdicts,
-        decision=decision_document(before, step, verdicts, run.world(shown_at), t, kind),
+        decision=decision_document(before, step, verdicts, run.world(shown_at), t),
         shown_at=shown_at,
     )
 

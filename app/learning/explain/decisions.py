@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from app.common.languages import Words
 from app.common.wire.server import DecisionFigure
-from raft_core.analysis.decisions.find import DecisionKind, list_decisions
+from raft_core.analysis.decisions.find import list_decisions
 from raft_core.analysis.decisions.places import describe_decision
 from raft_core.explain import Verdict
 from raft_core.programs.account import account_of
@@ -28,10 +28,8 @@ def find_decision(timeline: Timeline, branch: Branch, position: int, t: Words) -
 
 
 def decision_document(
-    before: World, step: Step, verdicts: Sequence[Verdict], shown: World, t: Words, kind: DecisionKind | None = None
+    before: World, step: Step, verdicts: Sequence[Verdict], shown: World, t: Words
 ) -> DecisionFigure | None:
-    """Return the figure of a decision among a step's verdicts, preferably of one kind, in the world that is `shown`."""
-    if not (decisions := list_decisions(before, step, verdicts)):
-        return None
-    decision = next((each for each in decisions if each.kind == kind), decisions[0])
-    return DecisionFigure.model_validate(describe_decision(decision, shown, t))
+    """Return the figure of the most important decision among a step's verdicts, in the world that is `shown`."""
+    decisions = list_decisions(before, step, verdicts)
+    return DecisionFigure.model_validate(describe_decision(decisions[0], shown, t)) if decisions else None

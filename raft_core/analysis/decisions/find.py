@@ -12,8 +12,8 @@ from raft_core.marks import MarkedValue, Marking
 from raft_core.messages import AppendEntries, AppendEntriesReply, Message
 from raft_core.node import Node
 from raft_core.phrase import Phrase, Text, translatable
-from raft_core.role import Follower, Leader
-from raft_core.rules.append_entries import Merge
+from raft_core.role import NEVER, Follower, Leader
+from raft_core.rules.append_entries import Merge, merge
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
 
@@ -85,6 +85,10 @@ def _label(is_yes: bool, decision: Phrase, clause: ClauseVerdict) -> MarkedLabel
     return MarkedLabel("yes" if is_yes else "no", decision, reason, marking.marks, marking.context)
 
 
+def _remark(says: Phrase, servers: Sequence[ServerId], index: int) -> MarkedLabel:
+    return MarkedLabel("remark", says, context=tuple(MarkedValue("copy", server, index) for server in servers))
+
+
 class _ServerDecisions:
     """The verdicts of one server in a step. `node` is that server before the step, and `world` has the others."""
 
@@ -95,13 +99,18 @@ class _ServerDecisions:
         self.own = [verdict for verdict in verdicts if verdict.server == node.name]
         self.last = {verdict.rule: verdict for verdict in self.own}
 
-    def list_all(self) -> Iterator[MarkedDecision]:
-        """Yield the decisions in the order of their importance."""
-        is_leader = isinstance(self.node.role, Leader)
+    def list_all(self) -> list[MarkedDecision]:
+        """Return the decisions in the order of their importance. A leader that steps down does so before the first."""
+        found, down = list(self._list_others()), list(self._step_down())
+        if found and down and isinstance(self.node.role, Leader):
+            return [replace(found[0], labels=[*down[0].labels, *found[0].labels], is_routine=False), *found[1:]]
+        return [*found, *down]
+
+    def _list_others(self) -> Iterator[MarkedDecision]:
         served = any(isinstance(event, ReadServed) for event in self.events)
-        commit = self.last.get("may_commit")
-        if is_leader:
-            yield from self._step_down()
+        # The commit of a joint configuration is followed by a look at the entry that ends it.
+        commits = [verdict for verdict in self.own if verdict.rule == "may_commit"]
+        commit = next((verdict for verdict in commits if verdict.holds), self.last.get("may_commit"))
         yield from self._vote()
         yield from self._snapshot()
         if served:
@@ -114,8 +123,6 @@ class _ServerDecisions:
         if commit is not None and not commit.holds:
             yield self._commit(commit)
         yield from self._retry()
-        if not is_leader:
-            yield from self._step_down()
 
     def _decision(self, kind: DecisionKind, *labels: MarkedLabel, is_routine: bool = False) -> MarkedDecision:
         return MarkedDecision(kind, self.node.id, self.message, labels, is_routine)
@@ -158,7 +165,8 @@ class _ServerDecisions:
         labels, is_changed = [self._judge(verdict, *texts)], False
         if (merging := self.last.get("merged_log")) and isinstance(merged := merging.chosen, Merge):
             is_changed = merged.keep < self.node.log.last_index or merged.skip < len(request.entries)
-            labels += self._merge(merging.clauses[0], merged)
+            has_conflict = merge(self.node, request).keep < self.node.log.last_index
+            labels += self._merge(merging.clauses[0], merged, keeps_conflict=has_conflict)
         commit = list(self._follower_commit())
         # A heartbeat is news if it is the first from its leader, or leaves entries that the leader doesn't know of.
         is_news = self.node.leader_id != request.source or self.node.log.last_index > request.last_index
@@ -166,16 +174,15 @@ class _ServerDecisions:
         check = self._decision("entries", *labels, is_routine=is_routine)
         yield from [check, *commit] if is_changed else [*commit, check]
 
-    def _merge(self, clause: ClauseVerdict, merged: Merge) -> Iterator[MarkedLabel]:
+    def _merge(self, clause: ClauseVerdict, merged: Merge, *, keeps_conflict: bool) -> Iterator[MarkedLabel]:
         first, last = max(merged.keep, self.node.log.base_index) + 1, self.node.log.last_index
         if first <= last:
             entries = Decides.entry(first) if first == last else Decides.entries(first=first, last=last)
             label = _label(False, self._say(Decides.deletes, entries=entries), clause)
             deleted = MarkedValue("term_at", self.node.id, first, self.node.log.term_at(first))
             yield replace(label, context=(deleted,))
-        elif clause.marking is None or clause.marking.label is None:
-            # A changed rule may have kept entries that conflict.
-            yield _label(True, self._say(Decides.keeps_log), clause)
+        elif keeps_conflict:
+            yield _label(True, self._say(Decides.keeps_conflict), clause)
 
     def _follower_commit(self) -> Iterator[MarkedDecision]:
         verdict, before = self.last.get("follower_commit_index"), self.node.commit_index
@@ -208,21 +215,24 @@ class _ServerDecisions:
                 _label(True, Decides.has_enough(index), counted),
                 self._judge(verdict, Decides.commits, Decides.cannot_commit, index=index),
             ]
-        known = {mark.server for mark in labels[0].marks} | {self.node.id}
-        unknown = [
-            each.id
-            for each in self.world.members()
-            if each.id not in known
-            and self.node.configuration.is_voter(each.id)
-            and each.node.log.shares_entry(self.node.log, index)
-        ]
-        if unknown and not verdict.holds:
+        return self._decision("commit", *labels, *self._remark_on_copies(index, labels[0], is_enough=counted.holds))
+
+    def _remark_on_copies(self, index: int, count: MarkedLabel, *, is_enough: bool) -> Iterator[MarkedLabel]:
+        """Say where the logs on the screen differ from what the leader has counted."""
+        own, counted = self.node.id, {mark.server for mark in count.marks}
+        # The leader may have appended the entry in this step, and then no other log has it.
+        log = self.node.log
+        holders = {each.id for each in self.world.members() if each.node.log.shares_entry(log, index)}
+        holders |= {each.id for each in self.world.members() if each.node.log.base_index > index} | {own}
+        voters = {server for server in holders if self.node.configuration.is_voter(server)}
+        missing, unknown = sorted(counted - holders), sorted(voters - counted - {own})
+        if missing:
+            yield _remark(Remarks.missing_copy(servers=server_names(missing), leader=self.node.name), missing, index)
+        if not is_enough and own in voters - counted:
+            yield _remark(Remarks.unwritten_copy(self.node.name), [own], index)
+        if not is_enough and unknown:
             text = Remarks.unknown_copies if unknown[1:] else Remarks.unknown_copy
-            places = tuple(MarkedValue("copy", server, index) for server in unknown)
-            labels.append(
-                MarkedLabel("remark", text(servers=server_names(unknown), leader=self.node.name), context=places)
-            )
-        return self._decision("commit", *labels)
+            yield _remark(text(servers=server_names(unknown), leader=self.node.name), unknown, index)
 
     def _read(self) -> Iterator[MarkedDecision]:
         """Yield the checks of the first read that was decided on."""
@@ -243,6 +253,10 @@ class _ServerDecisions:
         for earlier in checks[:-1]:
             label = self._judge(earlier, Decides.still_leads, Decides.needs_confirmation)
             labels.insert(-1, label)
+        if known is not None and known.holds and not find_deciding_clause(known).holds and known not in checks:
+            labels.append(self._judge(known, Decides.takes_read_index, Decides.holds_read))
+        if (alone := self.last.get("follower_read_index")) and alone.chosen != NEVER:
+            labels.append(_label(True, self._say(Decides.takes_read_index), alone.clauses[0]))
         yield self._decision("read", *labels)
 
     def _snapshot(self) -> Iterator[MarkedDecision]:

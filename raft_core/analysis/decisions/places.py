@@ -30,13 +30,14 @@ def describe_decision(decision: MarkedDecision, world: World, t: Callable[[str],
     """Return the figure of a decision in a world at or after its step, with its texts translated by `t`."""
     labels, message = place_labels(decision, world), decision.message
     places = [mark for label in decision.labels for mark in (*label.marks, *label.context)]
+    involved = {decision.server, message.source if message else decision.server, *(mark.server for mark in places)}
     is_request = decision.kind == "entries"
     return {
         "labels": [
             {"look": each.look, "says": t(each.says), "reason": t(each.reason or ""), "targets": each.targets}
             for each in labels
         ],
-        "servers": [server_name(server) for server in sorted({decision.server, *(mark.server for mark in places)})],
+        "servers": [server_name(server) for server in sorted(involved)],
         "sent": _find_sent(message, world) if is_request and isinstance(message, AppendEntries) else "",
         "spoken": " ".join(_speak(label, t) for label in labels),
         "is_routine": decision.is_routine,

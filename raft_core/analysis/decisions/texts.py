@@ -21,7 +21,7 @@ class Decides(Texts):
     rejects = Text("{server} rejects {other}'s entries")
     rejects_heartbeat = Text("{server} rejects {other}'s heartbeat")
     deletes = Text("{server} deletes {entries}")
-    keeps_log = Text("{server} deletes nothing")
+    keeps_conflict = Text("{server} keeps entries that conflict")
     entry = Text("entry {index}")
     entries = Text("entries {first} to {last}")
     learns_commit = Text("{server}'s commitIndex {before} → {after}")
@@ -33,6 +33,7 @@ class Decides(Texts):
     steps_down = Text("{server} steps down")
     stays = Text("{server} doesn't step down")
     answers_read = Text("{server} answers the read")
+    takes_read_index = Text("{server} uses its commitIndex as the read index")
     grants_read = Text("{server} sends the read index")
     still_leads = Text("{server} is still the leader")
     needs_confirmation = Text("{server} must confirm that it still leads")
@@ -49,6 +50,8 @@ class Remarks(Texts):
 
     unknown_copy = Text("{servers} has it too, but {leader} doesn't know yet")
     unknown_copies = Text("{servers} have it too, but {leader} doesn't know yet")
+    missing_copy = Text("It's missing on {servers}, and {leader} doesn't know")
+    unwritten_copy = Text("{leader}'s own copy doesn't count until it's on disk")
     message_term = Text("{sender}'s {message} has term {term}")
     message_end = Text("When {sender} sent its {message}, its log ended at index {index}, term {term}")
     message_entry = Text("When {sender} sent its {message}, its entry {index} had term {term}")
@@ -62,6 +65,7 @@ class Unchecked(Texts):
     terms = Text("its changed rule doesn't compare the terms")
     vote = Text("its changed rule doesn't look at its earlier vote")
     entry_term = Text("its changed rule doesn't look at the entry's term")
+    own_commit = Text("its changed rule doesn't wait for a committed entry from its term")
     previous_term = Text("its changed rule doesn't compare the terms at prevLogIndex")
 
 
@@ -69,6 +73,7 @@ UNCHECKED: Final = {
     "up_to_date": Unchecked.logs,
     "current_term": Unchecked.terms,
     "one_vote": Unchecked.vote,
+    "own_term_committed": Unchecked.own_commit,
     "own_term": Unchecked.entry_term,
     "prev_log_index": Unchecked.logs,
     "prev_log_term": Unchecked.previous_term,

@@ -1,4 +1,4 @@
-"""What the picture says about each kind of decision, in a room and on its offline page."""
+"""The labels and marks of each kind of decision, in a room and on its offline page."""
 
 from pathlib import Path
 
@@ -44,6 +44,14 @@ CASES = {
     "commit": f"{UP}; client c1 put x 1; {ANSWERS}",
     "older entry": start_of("figure_8_d", "# (d)"),
     "joint": f"{UP}; reconfigure S1 S2 S3; deliver S1>S4; deliver S1>S5; deliver S4>S1; deliver S5>S1",
+    "joint commits": f"{UP}; reconfigure S1 S2 S3; deliver S1>S4; deliver S4>S1; deliver S1>S2; deliver S2>S1",
+    "copy is gone": f"{UP}; client c1 put x 1; deliver S1>S2; deliver S2>S1; crash S2; wipe S2; deliver S1>S3; "
+    "deliver S3>S1",
+    "unwritten": f"{UP}; set fsync=5ms; client c1 put x 1; disk S1 hang; deliver S1>S2; step; deliver S2>S1",
+    "keeps a conflict": LED + "set variant=keeps_conflicting_entries; deliver S1>S4 AppendEntries",
+    "proposed term": f"{FIVE} pre_vote=on; server S2 term=1; timeout S3; deliver S3>S2",
+    "unchecked read": f"{FIVE} noop=off variant=reads_before_own_commit; timeout S1; settle; client c1 get x",
+    "follower alone": f"{UP}; set variant=follower_reads_alone; client c1 get x to=S2",
     "follower": f"{UP}; client c1 put x 1; settle; heartbeat S1; deliver S1>S2",
     "steps down": f"{UP}; timeout S3; deliver S3>S1",
     "read waits": f"{UP}; client c1 get x; deliver S1>S2; deliver S2>S1",
@@ -97,15 +105,17 @@ async def test_an_offline_page_has_the_same_decisions(make_settings):
 
 @story
 async def test_why_on_a_refusal_marks_the_last_entries_and_no_missing_one(make_settings):
-    """The leader also steps down in this step, which is what the picture shows until the refusal is asked about."""
+    """The leader also steps down in this step, and the picture shows both."""
     room, viewer = await open_room(
         make_settings, f"{UP}; crash S3; client c1 put x 1; settle; restart S3; timeout S3; deliver S3>S1"
     )
     position = room.branch.last_position
-    assert (await decision_at(room, viewer, position))["labels"][-1]["says"] == "S1 steps down"
+    decision = await decision_at(room, viewer, position)
+    assert [label["says"] for label in decision["labels"][1:]] == ["S1 steps down", "S1 refuses to vote for S3"]
     why = await ask(room, viewer, type="explain", request=1, branch=room.branch.id, position=position, server="S1")
     answer = next(each for each in why["answers"] if each["question"] == "Why didn't S1 vote for S3?")
-    assert [label["targets"] for label in answer["decided"]["decision"]["labels"]] == [["S3:1", "S1:2"]]
+    assert answer["decided"]["decision"] == decision
+    assert decision["labels"][-1]["targets"] == ["S3:1", "S1:2"]
     assert [moment for moment in answer["moments"] if "lacks" in moment["says"]] == []
 
 

@@ -1,7 +1,8 @@
 // Link pairs, network partitions and majority tallies.
 
 import assert from "node:assert/strict";
-import { anythingToHeal, groupsOf, pairsOf } from "../../static/js/raft/links.js";
+import { healAllScript } from "../../static/js/raft/healing.js";
+import { groupsOf, pairsOf } from "../../static/js/raft/links.js";
 import { election, holding } from "../../static/js/raft/quorum.js";
 import { electionStory, initialState } from "./fixtures/cluster_story.js";
 
@@ -39,8 +40,8 @@ Deno.test("the two directions of a link combine into one appearance", () => {
   assert.equal(lookOf(state, "S3-S4"), "lossy");
   assert.equal(lookOf(state, "S4-S5"), "up");
   assert.equal(pairsOf(state).length, 10);
-  assert.equal(anythingToHeal(state), true);
-  assert.equal(anythingToHeal(initialState()), false);
+  assert.equal(healAllScript({ steps: [], lesson: null }, state), "heal");
+  assert.equal(healAllScript({ steps: [], lesson: null }, initialState()), "");
 });
 
 Deno.test("partitions are groups that no message can pass between, largest first", () => {
@@ -88,4 +89,19 @@ Deno.test("a joint configuration needs both majorities", () => {
   const { circles, decided } = election(state, "S5");
   assert.deepEqual(circles.map(({ needed }) => needed), [2, 2]);
   assert.equal(decided, false);
+});
+
+Deno.test("Heal all keeps the delays that the run was set up with", () => {
+  const delay = (/** @type {Link} */ { from }, /** @type {string} */ to) =>
+    [from, to].includes("S1") && ![from, to].includes("S5")
+      ? { latency: /** @type {[number, number]} */ ([30, 30]) }
+      : null;
+  const start = withLinks((link) => delay(link, link.to));
+  const vm = { steps: [], lesson: null, stateAt: () => start };
+  assert.equal(healAllScript(vm, start), "");
+  const cut = withLinks((link) => ({
+    ...delay(link, link.to),
+    up: !["S1S2", "S2S1", "S2S3"].includes(link.from + link.to),
+  }));
+  assert.equal(healAllScript(vm, cut), "heal S1-S2; heal S2-S3; link S1-S2 latency=30us");
 });

@@ -45,9 +45,6 @@ async def step_to_stop(room: Room, topic: str) -> None:
         return await _make_moves(room, moves)
     if topic:
         raise RequestError("nothing_left", Errors.nothing_to_follow())
-    # The messages that still wait change nothing, and would contradict the notice.
-    if world.settings.timers == "manual":
-        await _make_moves(room, [move for move, *_ in _play(world, room.branch.now_us, None, has_timers=False)])
     raise RequestError("nothing_left", Errors.nothing_left())
 
 
@@ -92,7 +89,9 @@ class _Search:
             return moves
         if world.settings.timers == "manual" and (moves := await self._send_heartbeat(world)):
             return moves
-        return [] if all(is_manual) else await self._try(world, None, has_timers=True)
+        # A client whose request or reply is lost can only wait for its own timer.
+        is_lost = any(client.pending is not None and client.pending.lost for client in world.clients.values())
+        return [] if all(is_manual) and not is_lost else await self._try(world, None, has_timers=True)
 
     async def _deliver(self, world: World) -> list[Move]:
         """Try the messages in flight. With a topic, try each link alone, so that unrelated messages keep waiting."""

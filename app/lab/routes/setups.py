@@ -17,11 +17,12 @@ from app.lab.routes.bodies import parse_body
 from raft_core.analysis.stalls.stability import Stability, judge_stability
 from raft_core.ids import SERVER_NAMES, server_number
 from raft_core.phrase import Phrase, Text, Texts
+from raft_core.practice.starting_states import find_false_leaders
 from raft_core.script import ScriptError
 from raft_core.script.editing import EditableScript, is_whiteboard, with_whiteboard
 from raft_core.session import Session
 from raft_core.settings import SETTINGS, changed
-from raft_core.sim.scenario import Scenario
+from raft_core.sim.scenario import Scenario, ServerStart
 from raft_core.trace.document import settings_document
 from raft_core.units import format_range, parse_range
 
@@ -65,9 +66,15 @@ def setups_router(context: LabContext) -> APIRouter:
         problems = {}
         for field, text in setup.changes.items():
             try:
-                script = _change(script, field, text)
+                edited = _change(script, field, text)
             except ValueError:
                 problems[field] = words(_describe_problem(field, text))
+                continue
+            # In a cluster of another size, the leader may not have had the votes.
+            if field == "servers" and (says := _why_not_leader(edited.scenario)):
+                problems[field] = words(says)
+            else:
+                script = edited
         text = script.text if setup.changes else setup.script
         return JSONResponse({"script": text, "form": _form_document(script, words), "problems": problems})
 
@@ -102,6 +109,13 @@ def _change(script: EditableScript, field: str, text: str) -> EditableScript:
     if times and times[0] == 0:
         raise ValueError(text)
     return script.with_timeout(servers[0], times)
+
+
+def _why_not_leader(scenario: Scenario) -> Phrase | None:
+    """Return why a scenario's starting leader can't be one, if so."""
+    given = {start.server: start for start in scenario.starts}
+    starts = [given.get(server, ServerStart(server, 0)) for server in scenario.servers]
+    return next(iter(find_false_leaders(starts).values()), None)
 
 
 def _with_units(typed: str) -> str:

@@ -138,11 +138,3 @@ function groupsBy(pairs, ids) {
   }
   return groups.sort((one, two) => two.length - one.length);
 }
-
-/**
- * Return whether any link is cut or differs from the cluster's settings.
- * @param {State} state
- */
-export function anythingToHeal(state) {
-  return pairsOf(state).some((pair) => pair.look !== "up");
-}

@@ -164,7 +164,7 @@ function culpritsOf(vm) {
   return rivalry && rivalry.servers.includes(culprits[0]) ? rivalry.servers : culprits;
 }
 
-/** What a server does under each rule that a lesson asks the learner to suppose. It follows that rule. */
+/** A server's label under each rule that a lesson asks the learner to suppose, because it has broken no rule. */
 const SUPPOSED_RULES = new Map([
   ["ack_before_fsync", t("answered too early")],
   ["changes_before_own_commit", t("changed too early")],

@@ -63,6 +63,8 @@ const MARKS = [
 const [REST_MS, SHOWN_MS] = [500, 4000];
 /** The distance by which a thin mark may be missed. */
 const REACH = 3;
+/** A finger that moves farther than this has dragged something. */
+const MAX_TAP = 12;
 
 /**
  * Return the mark at a point, and its meaning.
@@ -120,13 +122,17 @@ export function explainMarks(panes) {
     timer = setTimeout(() => show(find()), REST_MS);
   }
 
+  let touched = { x: 0, y: 0 };
+  addEventListener("pointerdown", ({ clientX: x, clientY: y }) => touched = { x, y }, { capture: true, passive: true });
   for (const pane of panes) {
     pane.addEventListener("pointermove", (event) => {
       if (event.pointerType !== "touch") showSoon(() => event.buttons ? null : markAt(pane, event));
     });
     pane.addEventListener("pointerleave", ({ pointerType }) => pointerType !== "touch" && show(null));
     pane.addEventListener("pointerup", (event) => {
-      if (event.pointerType !== "touch") return;
+      if (event.pointerType !== "touch" || Math.hypot(event.clientX - touched.x, event.clientY - touched.y) > MAX_TAP) {
+        return;
+      }
       const mark = markAt(pane, event);
       // The tap may open a menu, which says more.
       requestAnimationFrame(() => {

@@ -8,7 +8,7 @@ from raft_core.rules.pre_vote import Approach
 from raft_core.rules.reads import Lease
 
 NAMES = {"id", "source", "role", "request", "subject", "in_favour", "is_disruption_wanted", "configuration_index"}
-"""What says who or what is being judged, and is compared with nothing."""
+"""The attributes that only identify a subject, and are not compared."""
 SCALARS = {"current_term": "term", "voted_for": "vote", "configuration": "members"}
 
 

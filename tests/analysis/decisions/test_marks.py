@@ -51,12 +51,12 @@ BOUNDS = {
     "next_index_after_conflict": {"last_index"},
     "_holds_what_is_known_committed": {"last_index"},
 }
-"""What a choice or a variant's condition reads only to know where a range starts or ends."""
+"""The attributes that a choice or a variant's condition reads only as the bounds of a range."""
 SIGNS = {"<": operator.lt, ">": operator.gt, "=": operator.eq, "≠": operator.ne}
 
 
 def random_logs(random):
-    """Return logs that could have come about: each has a part of one history, and may go on in a term of its own."""
+    """Return plausible logs. Each has a prefix of one history, and may continue in a term of its own."""
     history = sorted(random.choices((1, 3, 5), k=random.randint(0, 8)))
     lines = []
     for server in SERVERS:

@@ -116,7 +116,7 @@ function unfocused(figure) {
 
 /**
  * Return the entries of the logs that a decision has not looked at, if it has looked at any. The stage stays as it is,
- * because the user goes on from there.
+ * because the user continues there.
  * @param {DecisionFigure} decision
  */
 function uninvolved({ labels, servers }) {

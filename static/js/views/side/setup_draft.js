@@ -122,7 +122,9 @@ export class SetupDraft {
       if (answer.problems?.[field]) this.problems.set(field, { value, says: answer.problems[field] });
     }
     for (const field of this.problems.keys()) {
-      if (!field.split("-").every((id) => this.form?.servers.includes(id))) this.problems.delete(field);
+      if (field !== "servers" && !field.split("-").every((id) => this.form?.servers.includes(id))) {
+        this.problems.delete(field);
+      }
     }
     this.changed();
     if (this.changes.size > 0) await this.#send();

@@ -7,7 +7,7 @@ import { boxAround, centroid, crosses, distance, isInside, overlaps, touches } f
 
 /** The distance between the places that are tried. */
 const STEP = 5;
-/** What each flaw of a place costs, as a distance in pixels. A crowded stage may have no place without any. */
+/** The cost of each flaw of a place, as a distance in pixels. A crowded stage may have no place without any. */
 const COSTS = { onServer: 4000, onControl: 4000, onOtherSide: 2000, onText: 600, offSide: 300, onEdge: 60, onLink: 90 };
 
 /**

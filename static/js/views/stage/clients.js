@@ -133,12 +133,14 @@ export class Clients {
       wire.remove();
       this.#wires.delete(key);
     }
+    // A wire that passes behind a chip would seem to come from that client.
+    const obstacles = [...reserved, ...chips.map(({ box }) => box)];
     for (const [key, client] of wanted) {
       const spot = ring.spots.get(client.server ?? "");
       if (!spot || this.#wires.has(key)) continue;
       const chip = chips.find(({ id, look }) => id === client.id && look !== "unplaced");
-      const route = chip ? straightWire(chip.box, spot, ring) : routeWire(figure, spot, reserved, ring);
-      const points = travelled(client, route, [...reserved, ...chips.map(({ box }) => box)]);
+      const route = chip ? straightWire(chip.box, spot, ring) : routeWire(figure, spot, obstacles, ring);
+      const points = travelled(client, route, obstacles);
       const wire = drawWire(client, points, texts, ring.scale, moves);
       this.#wires.set(key, this.#layer.appendChild(wire));
     }

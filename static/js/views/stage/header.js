@@ -7,7 +7,7 @@ import { canSend } from "../../input/gestures.js";
 import { button } from "../../page/buttons.js";
 import { classes, html, icon, mount, render } from "../../page/html.js";
 import { isSettingUp } from "../../raft/challenges.js";
-import { anythingToHeal } from "../../raft/links.js";
+import { healAllScript } from "../../raft/healing.js";
 import { MANUAL_FAILOVER } from "../../raft/members.js";
 import { knownVariant, rulebook } from "../../raft/rulebook.js";
 import { t } from "../../words/translate.js";
@@ -123,8 +123,8 @@ function findUndoable({ lesson, actedAt, began = [], challenge, setUpEnd = 0 }, 
  * @param {Send} send
  */
 const mendButtons = (vm, state, undoable, send) => [
-  button(t("Heal all"), () => send({ type: "directive", text: "heal" }), {
-    look: classes("sm heal", !anythingToHeal(state) && "idle"),
+  button(t("Heal all"), () => send({ type: "directive", text: healAllScript(vm, state) || "heal" }), {
+    look: classes("sm heal", !healAllScript(vm, state) && "idle"),
     icon: "heal",
     hidden: isBeginner(vm) || !canSend(vm, "heal"),
   }),

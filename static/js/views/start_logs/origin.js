@@ -1,4 +1,4 @@
-// What the editor starts from: the running cluster, or the cluster that Set up describes. No DOM access.
+// The editor's starting point: the running cluster, or the cluster that Set up describes. No DOM access.
 
 /** @import { State } from "../../generated/state.js" */
 /** @import { Form } from "../side/setup_draft.js" */

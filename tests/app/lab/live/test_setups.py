@@ -95,3 +95,11 @@ def test_delays_and_timeouts_decide_who_votes_for_whom(client):
     # S2 and S3 both time out 65 ms after the heartbeat, and S3 is closer to S4.
     claims = "run 64ms; expect max_term = 1; run 10ms; expect S4.voted_for = S3 and S2.voted_for = S2"
     assert run_silently(parse(f"{script}heartbeat S1; crash S1; {claims}")).passed
+
+
+def test_a_size_in_which_the_leader_lacks_the_votes_is_refused(client):
+    script = f"{THREE}\nserver S1 log=1,2 leader\nserver S2 term=2 log=1,2\nserver S3 term=2 log=1\n"
+    assert edit(client, script, {"servers": "5"})["problems"] == {}
+    answer = edit(client, script, {"servers": "9"})
+    assert answer["problems"]["servers"].startswith("S1 needs 5 votes in term 2")
+    assert answer["form"]["servers"] == ["S1", "S2", "S3"]

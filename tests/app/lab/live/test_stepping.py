@@ -194,3 +194,13 @@ async def test_a_step_that_is_no_stop_changes_nothing(teach, seed):
     for step in skipped:
         assert picture(worlds[step.position - 1]) == picture(worlds[step.position])
         assert not any(isinstance(event, happened.protocol.Decision) for event in step.events)
+
+
+@story
+async def test_a_client_whose_request_a_partition_has_dropped_stops_waiting(teach):
+    teacher = teach(f"cluster S1 S2 S3 {WHITEBOARD}\nserver S1 term=1 leader\nserver S2 term=1\nserver S3 term=1")
+    await teacher.act("partition S1 | S2 S3 c2", "timeout S2")
+    await teacher.follow()
+    await teacher.act("client c2 put x 1 to=S1")
+    assert teacher.world.clients["c2"].pending.lost
+    assert count([await teacher.press()], happened.ClientCompleted) == 1

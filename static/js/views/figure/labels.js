@@ -27,8 +27,9 @@ const keepNumbers = (text) => text.replace(/(?<![:;,]) (?=\d)/g, "\u00a0");
 /** @param {DecisionLabel} label */
 const drawLabel = ({ look, says, reason }) =>
   mount(html`
-    <p class="decision-label floats" data-look="${look}" aria-hidden="true"><span><b>${keepNumbers(says)}</b>${reason &&
-      html`${" "}<span>${keepNumbers(reason)}</span>`}</span></p>
+    <p class="decision-label floats" data-look="${look}"
+      aria-hidden="true"><span><b>${keepNumbers(says)}</b>${reason &&
+        html`${" "}<span>${keepNumbers(reason)}</span>`}</span></p>
   `);
 
 /**

@@ -520,8 +520,7 @@ class LogMatrix {
       marksConflicts: !this.#columns.asked && !isAhead(id),
     }));
     const { inRows, below } = placeNotes(
-      // Beside a decision, a note would read as its reason.
-      rows.flatMap(notesOf).filter(({ look }) => vm.decision ? look === "belief" : look === "plain" || !hasTrace),
+      rows.flatMap(notesOf).filter(({ look }) => look === "plain" || !hasTrace),
       ({ text, server }) => this.#window.fitsAfter(text, lastIndex(state.servers[server])),
     );
     setHidden(this.#notes, below.length === 0);

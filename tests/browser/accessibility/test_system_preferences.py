@@ -155,7 +155,7 @@ def test_reduced_motion_briefly_strikes_through_removed_entries(new_context: New
     visitor = enter_with(new_context, server, reduced_motion="reduce")
     visitor.enter(TWO_LOGS)
     row = visitor.lab.logs.get_by_role("row", name=re.compile("^S2, "))
-    expect(row.get_by_role("gridcell")).to_have_count(3)
+    expect(row.get_by_role("gridcell").filter(has_not_text="nextIndex")).to_have_count(3)
     visitor.press("Control+k")
     visitor.page.keyboard.type("deliver S1>S2 AppendEntries")
     visitor.press("Enter")

@@ -108,13 +108,13 @@ def _name_range(server: str, first: int, last: int) -> str:
 
 def _describe_message(message: Message, marks: Sequence[MarkedValue], world: World) -> Iterator[Phrase]:
     """Yield what was compared of a message, and can't be seen in its sender's log."""
-    about = {"sender": server_name(message.source), "message": message.type_name}
+    sender, kind = server_name(message.source), message.type_name
     for mark in marks:
         if mark.is_sent and mark.kind == "term":
-            yield Remarks.message_term(**about, term=mark.value)
+            yield Remarks.message_term(sender=sender, message=kind, term=mark.value)
         elif mark.is_sent and not is_current(mark, world):
             text = Remarks.message_end if mark.kind in _ENDS else Remarks.message_entry
-            yield text(**about, index=mark.index, term=mark.value)
+            yield text(sender=sender, message=kind, index=mark.index, term=mark.value)
 
 
 def _find_sent(request: AppendEntries, world: World) -> str:

@@ -215,7 +215,9 @@ class _ServerDecisions:
                 _label(True, Decides.has_enough(index), counted),
                 self._judge(verdict, Decides.commits, Decides.cannot_commit, index=index),
             ]
-        return self._decision("commit", *labels, *self._remark_on_copies(index, labels[0], is_enough=counted.holds))
+        labels += self._remark_on_copies(index, labels[0], is_enough=counted.holds)
+        # A leader's own write is never enough by itself, and the user wants to see the new entry.
+        return self._decision("commit", *labels, is_routine=self.message is None and not counted.holds)
 
     def _remark_on_copies(self, index: int, count: MarkedLabel, *, is_enough: bool) -> Iterator[MarkedLabel]:
         """Say where the logs on the screen differ from what the leader has counted."""

@@ -91,8 +91,8 @@ def test_a_question_about_delays_and_timeouts_is_set_up_by_clicking(lab: Lab) ->
     lab.server("S1").click()
     page.get_by_role("menuitem", name=re.compile(r"^Crash\b(?! and)")).click()
     lab.expect_paused()
-    lab.faster()
-    lab.play.click()
+    # The vote is split, and term 3 begins after 105 ms.
+    lab.command("run 90ms")
     expect(page.get_by_role("button", name=re.compile("^S4.*term 2, voted S3"))).to_be_visible()
 
 

@@ -53,7 +53,7 @@ export function createFigure(root) {
       setData(document.body, "figure", figure && (figure.notes.length > 0 ? "noted" : "plain"));
       setData(document.body, "decision", decision && "drawn");
       notes.show(figure && figure.notes);
-      showLabels(decision);
+      showLabels(decision, vm.lesson !== null);
     },
   };
 }

@@ -15,6 +15,8 @@ const MARGIN = 7;
 const MAX_LINE = 330;
 /** The cost of a pane in which nothing is marked. */
 const OTHER_PANE = 300;
+/** The cost of covering anything solid, which is worse than any distance. */
+const COVERING = 1000;
 /** The costs, as pixels of distance, of each narrower shape, and of hiding a square pixel of something solid or faint. */
 const [NARROWER, SOLID, FAINT] = [14, .6, .004];
 
@@ -65,7 +67,8 @@ function findPlace(sizes, targets, { panes, solid, faint }, kept) {
     for (const box of boxesIn(area, size, grid)) {
       const cost = base + distanceOf(box, targets);
       if (cost >= lowest || kept.some((other) => overlaps(box, other, MARGIN))) continue;
-      const total = cost + SOLID * hiddenArea(box, hard) + FAINT * hiddenArea(box, soft);
+      const hidden = hiddenArea(box, hard);
+      const total = cost + (hidden > 0 ? COVERING : 0) + SOLID * hidden + FAINT * hiddenArea(box, soft);
       if (total < lowest) [best, lowest] = [{ box, pane, size, base }, total];
     }
   };

@@ -2,6 +2,7 @@
 
 import { html, mount, render } from "../../page/html.js";
 import { scale } from "../../page/projector.js";
+import { overlaps } from "../stage/geometry.js";
 import { serversIn } from "./contents.js";
 import { placeLabel } from "./label_placement.js";
 import { drawLine, sizesOf, watchPanes } from "./notes.js";
@@ -56,15 +57,16 @@ function measureTargets({ targets, look }, measure) {
  * @param {HTMLElement} root an element of the class `figure-notes`
  * @param {() => Element[]} panes
  * @param {() => void} beforeDraw called whenever the picture may have changed
- * @returns {(decision: DecisionFigure|null) => void}
+ * @returns {(decision: DecisionFigure|null, isLesson: boolean) => void}
  */
 export function createLabels(root, panes, beforeDraw) {
   const lines = mount(html`<div class="note-marks" aria-hidden="true"></div>`);
   const spoken = mount(html`<p class="vh floats"></p>`);
   /** @type {{label: DecisionLabel, node: HTMLElement}[]} */
   let shown = [];
-  /** The boxes for which the labels were placed. They stay where they are until one of those moves. */
+  /** The boxes for which the labels were placed. They stay until one of those moves, or they cover something. */
   let placedFor = "";
+  let mayCover = true;
 
   function draw() {
     beforeDraw();
@@ -73,14 +75,16 @@ export function createLabels(root, panes, beforeDraw) {
     const measure = createRuler(root, scale());
     const targets = shown.map(({ label }) => measureTargets(label, measure));
     const boxes = JSON.stringify([targets, panes().map((pane) => measure(pane.getBoundingClientRect()))]);
-    if (boxes === placedFor) return;
-    placedFor = boxes;
     const [scene, kept] = [measureScene(panes(), measure), targets.flat(2)];
+    const covers = (/** @type {Box} */ own) => scene.solid.some((box) => overlaps(own, box, -1));
+    if (boxes === placedFor && !shown.some(({ node }) => covers(measure(node.getBoundingClientRect())))) return;
+    placedFor = boxes;
     const sizes = shown.map(({ node }) => sizesOf(node, WIDTHS));
     const drawn = shown.flatMap(({ node }, i) => {
       const placed = placeLabel(sizes[i], targets[i], scene, kept);
-      node.style.visibility = placed ? "" : "hidden";
-      if (!placed) return [];
+      const isShown = placed !== null && (mayCover || !covers(placed.box));
+      node.style.visibility = isShown ? "" : "hidden";
+      if (!isShown) return [];
       const { left, top, right } = placed.box;
       Object.assign(node.style, { maxWidth: "", left: `${left}px`, top: `${top}px`, width: `${right - left}px` });
       kept.push(placed.box);
@@ -90,7 +94,9 @@ export function createLabels(root, panes, beforeDraw) {
   }
 
   const watch = watchPanes(draw);
-  return (decision) => {
+  return (decision, isLesson) => {
+    // A lesson has chosen what its picture shows, so a label without a free place is left out.
+    mayCover = !isLesson;
     if (!decision && shown.length === 0) return;
     for (const node of [lines, spoken, ...shown.map(({ node }) => node)]) node.remove();
     shown = decision?.labels.map((label) => ({ label, node: drawLabel(label) })) ?? [];

@@ -35,7 +35,7 @@ def leave_side(world: World, server: ServerId) -> None:
 
 
 def join_sides(world: World, server: ServerId) -> None:
-    """Let a client reach a server once that has links in both directions to all servers on the client's side."""
+    """Reconnect a client to a server that has working links to and from every server on the client's side."""
     network = world.network
     for client in list_placed(world):
         side = list_reached(world, client)

@@ -6,7 +6,7 @@ from raft_core.phrase import Text, Texts
 
 
 class Decides(Texts):
-    """What a server decides. A comparison follows as the reason."""
+    """A server's decisions. A comparison follows as the reason."""
 
     because = Text("{decision}: {reason}.")
     sentence = Text("{label}.")
@@ -46,7 +46,7 @@ class Decides(Texts):
 
 
 class Remarks(Texts):
-    """Labels that stand beside a decision."""
+    """Labels that appear beside a decision."""
 
     unknown_copy = Text("{servers} has it too, but {leader} doesn't know yet")
     unknown_copies = Text("{servers} have it too, but {leader} doesn't know yet")
@@ -58,7 +58,7 @@ class Remarks(Texts):
 
 
 class Unchecked(Texts):
-    """What a changed rule has left out."""
+    """The checks that a changed rule skips."""
 
     anything = Text("its changed rule skips the check “{question}”")
     logs = Text("its changed rule doesn't compare the logs")

@@ -1,4 +1,4 @@
-"""A timeline with property checks on every branch, and scheduled interventions."""
+"""A timeline with property checks on every branch, scheduled interventions, and its author's notes."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
@@ -7,6 +7,7 @@ from typing import Final
 from raft_core.check import Checks, Finding
 from raft_core.edition import checks_of, rules_in
 from raft_core.metrics import Meter, Reading
+from raft_core.notes import NO_NOTES
 from raft_core.role import NEVER
 from raft_core.sim.intervention import Intervention, Refusal
 from raft_core.sim.players import Players
@@ -53,6 +54,7 @@ class Session:
         self._checks = {MAIN: checks}
         self._checkpoints = {MAIN: {0: checks.copy()}}
         self._agendas = {MAIN: ScheduledInterventions()}
+        self.notebook = NO_NOTES
 
     @property
     def main(self) -> Branch:
@@ -62,7 +64,7 @@ class Session:
     def copy(self) -> "Session":
         """Return a session whose forks this one does not get. The existing branches are shared, for reading only."""
         twin = Session.__new__(Session)
-        twin.timeline = self.timeline.copy()
+        twin.timeline, twin.notebook = self.timeline.copy(), self.notebook
         twin._checks, twin._agendas = self._checks.copy(), self._agendas.copy()
         twin._checkpoints = {branch: kept.copy() for branch, kept in self._checkpoints.items()}
         return twin

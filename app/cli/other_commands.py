@@ -11,7 +11,7 @@ HEAD: Final = 65_536
 """The number of characters by which a file is recognised."""
 _KINDS: Final = (
     ("a trace", ("verify", "export"), r'\A\s*\{.*"format": ?"orbital-raft-trace"'),
-    ("a script", ("run",), r"\A(?:[ \t]*(?:#.*)?\r?\n)*[ \t]*cluster[ \t]+S\d"),
+    ("a script", ("run",), r"\A(?:[ \t]*(?:#.*|title .*)?\r?\n)*[ \t]*cluster[ \t]+S\d"),
     ("a client history", ("check-history",), r':type\s+:invoke\b|"type":\s*"invoke"|\d\s+:invoke\s+:|"invoke_us":'),
 )
 """The name of each kind of file, the commands that read it, and a pattern for its beginning."""

@@ -47,7 +47,8 @@ class ExportFormat:
 
 
 def _script(run: ReplayedTrace) -> str:
-    return script_text(run.trace.scenario, run.steps, run.trace.records, run.trace.end["time_us"])
+    trace = run.trace
+    return script_text(trace.scenario, run.steps, trace.records, trace.end["time_us"], trace.notebook)
 
 
 FORMS: Final = {

@@ -1,32 +1,60 @@
-"""Export to Raft script: the setup, the interventions, and the waits between them."""
+"""Export to Raft script: the setup, the interventions, the waits between them, and the notes."""
 
 from collections.abc import Iterator, Sequence
 
+from raft_core.notes import NO_NOTES, Notebook, PlacedNote
 from raft_core.script import format_scenario
+from raft_core.script.format import format_title
+from raft_core.script.notes import AddNote, SetMarks
 from raft_core.sim.scenario import Scenario
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Recorded
 from raft_core.units import format_duration
 
 
-def script_text(scenario: Scenario, steps: Sequence[Step], records: Sequence[Recorded], now_us: int) -> str:
-    """Return a script that reproduces the run and ends at its last step, at time `now_us`."""
-    return "".join(script_parts(scenario, steps, records, now_us))
+def script_text(
+    scenario: Scenario, steps: Sequence[Step], records: Sequence[Recorded], now_us: int, notebook: Notebook = NO_NOTES
+) -> str:
+    """Return a script that reproduces the run and ends at its last step, at time `now_us`.
+
+    All notes in `notebook` must be on this run.
+    """
+    return "".join(script_parts(scenario, steps, records, now_us, notebook))
 
 
-def script_parts(scenario: Scenario, steps: Sequence[Step], records: Sequence[Recorded], now_us: int) -> Iterator[str]:
+def script_parts(
+    scenario: Scenario, steps: Sequence[Step], records: Sequence[Recorded], now_us: int, notebook: Notebook
+) -> Iterator[str]:
     """Yield the text of `script_text` in parts. Steps that are appended after the first part are left out."""
     position, time_us, last = 0, 0, len(steps)
-    yield format_scenario(scenario).rstrip("\n") + "\n"
+    notes = sorted(notebook.notes, key=lambda each: each.position)
+    yield format_title(notebook.title) + format_scenario(scenario).rstrip("\n") + "\n"
     for record in records:
-        yield f"{_wait(steps, position, time_us, record.position - 1, record.time_us)}{record.directive}\n"
+        yield f"{_advance(steps, notes, position, time_us, record.position - 1, record.time_us)}{record.directive}\n"
         position, time_us = record.position, record.time_us
         end = last if record.count is None else record.position - 1 + record.count
         while record.intervention is None and position < end and steps[position].is_settling:
             position += 1
         if position:
             time_us = max(time_us, steps[position - 1].time_us)
-    yield _wait(steps, position, time_us, last, now_us)
+    yield _advance(steps, notes, position, time_us, last, now_us)
+    if notebook.marks:
+        yield f"{SetMarks(notebook.marks).directive}\n"
+
+
+def _advance(
+    steps: Sequence[Step], notes: list[PlacedNote], position: int, time_us: int, until_position: int, until_us: int
+) -> str:
+    """Return the lines that advance to just before an intervention. The notes on the way are removed from `notes`."""
+    lines = ""
+    while notes and notes[0].position <= until_position:
+        placed = notes.pop(0)
+        if placed.position > position:
+            lines += f"step {placed.position - position}\n"
+            position, time_us = placed.position, steps[placed.position - 1].time_us
+        # A note within a `settle` follows it, because two shorter ones would be a different run.
+        lines += f"{AddNote(placed.note, position - placed.position).directive}\n"
+    return lines + _wait(steps, position, time_us, until_position, until_us)
 
 
 def _wait(steps: Sequence[Step], position: int, time_us: int, until_position: int, until_us: int) -> str:

@@ -5,6 +5,7 @@ from typing import Final, TypeAlias
 
 from raft_core.ids import NOBODY, SERVER_NAMES, ServerId
 from raft_core.script.error import Place
+from raft_core.script.notes import Annotation
 from raft_core.script.predicate import Predicate
 from raft_core.sim.intervention import Intervention
 from raft_core.sim.scenario import Scenario
@@ -103,7 +104,7 @@ class Show:
 
 Query: TypeAlias = Expect | Watch | Show
 """The actions that only check or show state."""
-Action: TypeAlias = "Intervention | StepOn | RunFor | RunUntil | Settle | Expect | Watch | Show"
+Action: TypeAlias = "Intervention | StepOn | RunFor | RunUntil | Settle | Expect | Watch | Show | Annotation"
 
 
 @dataclass(slots=True, frozen=True)
@@ -120,8 +121,9 @@ class Script:
 
     scenario: Scenario
     directives: tuple[Directive, ...]
+    title: str = ""
 
     @property
     def doings(self) -> list[Action]:
-        """The actions that affect the run, without the queries."""
-        return [each.action for each in self.directives if not isinstance(each.action, Query)]
+        """The actions that affect the run, without the queries and the notes."""
+        return [each.action for each in self.directives if not isinstance(each.action, Query | Annotation)]

@@ -3,7 +3,8 @@
 from dataclasses import dataclass, replace
 
 from raft_core.ids import NOBODY, ServerId
-from raft_core.script.parse import parse
+from raft_core.script.format import format_title
+from raft_core.script.parse import is_title, parse
 from raft_core.script.start import format_scenario
 from raft_core.script.words import statements
 from raft_core.settings import ONE_BY_ONE, TIMINGS, Range, Settings, changed
@@ -13,17 +14,22 @@ from raft_core.sim.scenario import Scenario, ServerStart
 
 @dataclass(slots=True, frozen=True)
 class EditableScript:
-    """A script's scenario, the `link` lines right after it, the comments on both, and the `rest` of its text."""
+    """A script's scenario, the `link` lines right after it, the comments on both, and the `rest` of its text.
+
+    `title` is empty if the title is part of the rest.
+    """
 
     scenario: Scenario
     links: tuple[ChangeLink, ...] = ()
     comments: tuple[str, ...] = ()
     rest: str = ""
+    title: str = ""
 
     @classmethod
     def read(cls, text: str) -> "EditableScript":
         """Parse a script. Raises ScriptError."""
-        script, found = parse(text, "script"), list(statements(text, "script"))
+        script, written = parse(text, "script"), list(statements(text, "script"))
+        found = [each for each in written if not is_title(each)]
         links: list[ChangeLink] = []
         for directive in script.directives:
             if not isinstance(directive.action, ChangeLink):
@@ -32,17 +38,20 @@ class EditableScript:
         lines = text.removeprefix("\ufeff").split("\n")
         last = found[len(found) - len(script.directives) + len(links) - 1]
         number = last.words[0].place.line
-        # Set-up lines have no quoted words, so a # in them begins a comment.
-        comments = tuple(line[line.index("#") :].rstrip() for line in lines[: number - 1] if "#" in line)
+        before = written[: written.index(last)]
+        ends = {each.words[0].place.line: each.end for each in before}
+        tails = [line[ends.get(at, 0) :] for at, line in enumerate(lines[: number - 1], 1)]
+        comments = tuple(tail[tail.index("#") :].rstrip() for tail in tails if "#" in tail)
         remainder = lines[number - 1][last.end :].lstrip("; \t\r")
-        return cls(script.scenario, tuple(links), comments, "\n".join([*filter(None, [remainder]), *lines[number:]]))
+        rest = "\n".join([*filter(None, [remainder]), *lines[number:]])
+        return cls(script.scenario, tuple(links), comments, rest, script.title if any(map(is_title, before)) else "")
 
     @property
     def text(self) -> str:
         """The script, which begins with the comments."""
         comments = "".join(f"{comment}\n" for comment in self.comments)
         links = "".join(f"{link.directive}\n" for link in self.links)
-        return comments + format_scenario(self.scenario) + links + self.rest
+        return comments + format_title(self.title) + format_scenario(self.scenario) + links + self.rest
 
     @property
     def delays(self) -> dict[tuple[ServerId, ServerId], Range]:

@@ -5,6 +5,7 @@ from functools import lru_cache, partial
 from typing import Final, TypeVar
 
 from raft_core.ids import NOBODY, SIMULATED
+from raft_core.notes import MAX_NOTES, NoteProblems
 from raft_core.script import arguments as read
 from raft_core.script.arguments import Arguments
 from raft_core.script.directive import (
@@ -23,6 +24,7 @@ from raft_core.script.directive import (
 from raft_core.script.error import Place, ScriptError, shown, typography, unknown_word
 from raft_core.script.forms import FORMS
 from raft_core.script.letter_case import with_usual_words
+from raft_core.script.notes import AddNote, read_marks, read_note, read_title
 from raft_core.script.predicate import Predicate, PredicateReader
 from raft_core.script.start import ScenarioReader
 from raft_core.script.texts import Diagnostics, Expected, Problems, WordKinds
@@ -69,7 +71,13 @@ def _as_written(error: ScriptError, found: list[Statement]) -> ScriptError:
     return ScriptError(error.place, written if is_same else error.found, error.legal, problem)
 
 
-def _script(found: list[Statement], edition: int) -> Script:
+def is_title(statement: Statement) -> bool:
+    """Return whether a statement is the title, which may stand anywhere."""
+    return statement.words[0].raw.lower() == "title"
+
+
+def _script(written: list[Statement], edition: int) -> Script:
+    found = [each for each in written if not is_title(each)] or written
     if found[0].words[0].raw != "cluster":
         raise _not_a_cluster(found[0].words[0])
     start = ScenarioReader(found[0], edition)
@@ -87,7 +95,21 @@ def _script(found: list[Statement], edition: int) -> Script:
             legal = Expected.setup_first()
             raise ScriptError(word.place, shown(statement.text), legal, Problems.late_setup())
         directives.append(Directive(_action(statement, names), word.place))
-    return Script(start.scenario, tuple(directives))
+    notes = [each for each in directives if isinstance(each.action, AddNote)]
+    if len(notes) > MAX_NOTES:
+        raise ScriptError(notes[MAX_NOTES].place, shown("note"), END, NoteProblems.too_many_notes(MAX_NOTES))
+    return Script(start.scenario, tuple(directives), _title([each for each in written if is_title(each)]))
+
+
+def _title(found: list[Statement]) -> str:
+    if len(found) > 1:
+        raise ScriptError(found[1].words[0].place, shown(found[1].text), END, Problems.second_title())
+    if not found:
+        return ""
+    words = Arguments(found[0])
+    title = read_title(words).title
+    words.done()
+    return title
 
 
 def parse_for_lesson(text: str, file: str = "<script>") -> Script:
@@ -244,6 +266,9 @@ _READERS: Final[dict[str, Callable[[Arguments], Action]]] = {
     "never": lambda words: Watch(_whole(words), True),
     "always": lambda words: Watch(_whole(words), False),
     "show": _show,
+    "title": read_title,
+    "note": read_note,
+    "marks": read_marks,
 }
 VERBS: Final = tuple(_READERS)
 """Every directive that may follow the set-up lines."""

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field, replace
 from typing import TypeAlias
 
 from raft_core.ids import NOBODY
+from raft_core.notes import Notebook
 from raft_core.role import NEVER
 from raft_core.script.directive import (
     Action,
@@ -20,6 +21,7 @@ from raft_core.script.directive import (
 )
 from raft_core.script.disk_notes import notes_on_state, notes_on_step
 from raft_core.script.error import Place
+from raft_core.script.notes import Annotation, annotate
 from raft_core.script.predicate import Predicate, Value, View, operands
 from raft_core.script.repeats import RepeatedRefusals
 from raft_core.script.show import show_cluster, show_server
@@ -142,6 +144,7 @@ class _Run:
     ) -> None:
         self.script = script
         self.session = session
+        session.notebook = Notebook(script.title)
         self.branch = self.session.main
         self.outcome = Outcome(self.session)
         self.monitors: list[tuple[Watch, Place]] = []
@@ -194,6 +197,8 @@ class _Run:
             self._watch(self.monitors[-1:])
         elif isinstance(action, Show):
             self._show(action)
+        elif isinstance(action, Annotation):
+            self.session.notebook = annotate(self.session.notebook, action, self.branch, self.branch.last_position)
 
     def _intervene(self, directive: Directive, intervention: Intervention) -> None:
         done = self.session.intervene(self.branch, intervention)

@@ -82,6 +82,9 @@ class Expected(Texts):
     name = Text("a name such as leader, S1.role or c1.last")
     operand = Text("a word, or a name with a dot")
     server_field = Text("{server}. and one of {names}")
+    quoted_text = Text("a text in double quotes")
+    marks = Text("things to mark, separated by commas, such as S2:9,S3")
+    note = Text('a note such as note "S2 refuses." at=S2 ask="Will S2 vote?" answers="Yes"|"No" right=2')
     like = Text("{example} or similar")
 
 
@@ -104,6 +107,7 @@ class Problems(Texts):
     )
     fixed_seed = Text("a run's seed can't be changed")
     second_cluster = Text("there can be only one cluster line")
+    second_title = Text("there can be only one title")
     late_setup = Text("another directive comes before it")
     cluster_exists = Text("the cluster already exists")
     no_cluster = Text("a script begins with the cluster line")

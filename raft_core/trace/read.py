@@ -8,10 +8,22 @@ from typing import Any, Final
 
 from raft_core import ENGINE_VERSION
 from raft_core.edition import EDITION, FIRST
+from raft_core.notes import (
+    MAX_NOTES,
+    MAX_TITLE,
+    NO_NOTES,
+    Notebook,
+    NoteError,
+    NoteProblems,
+    PlacedNote,
+    clean_targets,
+    clean_text,
+    make_note,
+)
 from raft_core.phrase import Text, Texts
 from raft_core.script import Scenario, ScriptError, Settle, parse, parse_directive
 from raft_core.sim.intervention import Intervention
-from raft_core.sim.timeline import Recorded
+from raft_core.sim.timeline import MAIN, Recorded
 from raft_core.trace.record import (
     NOTHING_SKIPPED,
     TRACE_FORMAT,
@@ -105,6 +117,7 @@ class Trace:
     declined: tuple[Declined, ...] = ()
     skipped: Skipped = NOTHING_SKIPPED
     engine: str = ENGINE_VERSION
+    notebook: Notebook = NO_NOTES
 
     @property
     def is_from_later_release(self) -> bool:
@@ -158,6 +171,7 @@ def read_trace(text: str) -> Trace:
         _declined(*body[-1]),
         _skipped(*body[-1]),
         engine=lines[0][1]["engine"],
+        notebook=_notebook(*body[-1]),
     )
 
 
@@ -284,6 +298,35 @@ def _skipped(number: int, end: Line) -> Skipped:
         ):
             return Skipped(frozenset(goals), frozenset(questions))
     raise TraceError(number, TraceProblems.invalid_field(kind="end", field="skipped"))
+
+
+def _notebook(number: int, end: Line) -> Notebook:
+    """Read the title, the marks and the notes from the end line."""
+    title, marks, notes = end.get("title", ""), end.get("marks", []), end.get("notes", [])
+    if not (_are_texts([title]) and _are_texts(marks) and isinstance(notes, list)):
+        raise TraceError(number, TraceProblems.invalid_field(kind="end", field="notes"))
+    if len(notes) > MAX_NOTES:
+        raise TraceError(number, NoteProblems.too_many_notes(MAX_NOTES))
+    try:
+        placed = tuple(_note(number, end, fields, str(at)) for at, fields in enumerate(notes, 1))
+        return Notebook(clean_text(title, MAX_TITLE), clean_targets(marks), placed)
+    except NoteError as error:
+        raise TraceError(number, error.says) from None
+
+
+def _note(number: int, end: Line, fields: object, identity: str) -> PlacedNote:
+    found: Line = fields if isinstance(fields, dict) else {}
+    position, right = found.get("position", -1), found.get("right")
+    says, question = found.get("says", ""), found.get("question", "")
+    targets, answers = found.get("targets", []), found.get("answers", [])
+    is_placed = _is_number(position) and position <= end["position"] and (right is None or _is_number(right))
+    if not (is_placed and _are_texts([says, question]) and _are_texts(targets) and _are_texts(answers)):
+        raise TraceError(number, TraceProblems.invalid_field(kind="end", field="notes"))
+    return PlacedNote(identity, MAIN, position, make_note(says, targets, question, answers, right))
+
+
+def _are_texts(values: object) -> bool:
+    return isinstance(values, list) and all(type(each) is str for each in values)
 
 
 def _action(number: int, directive: str) -> Intervention | Settle:

@@ -11,6 +11,7 @@ from typing import Any, Final, TypeAlias
 
 from raft_core import ENGINE_VERSION
 from raft_core.check import Finding
+from raft_core.notes import Notebook
 from raft_core.script import format_scenario
 from raft_core.session import Session
 from raft_core.sim.scenario import EDITION
@@ -131,7 +132,7 @@ def trace_parts(
     """
     extras = replace(extras, goals=dict(extras.goals)) if extras is not None else Extras()
     timeline, last, now_us = session.timeline, branch.last_position, branch.now_us
-    findings = list(session.findings(branch, last))
+    findings, notes = list(session.findings(branch, last)), notebook_fields(session.notebook, branch)
     records: dict[int, list[Recorded]] = {}
     for record in timeline.recorded(branch):
         records.setdefault((record.position - 1) // SLICE_STEPS, []).append(record)
@@ -156,7 +157,7 @@ def trace_parts(
         answers = [each for each in extras.answers if min(max(each.position - 1, 0) // SLICE_STEPS, final) == number]
         lines = body_lines(steps if with_events else [], own, Extras(tuple(answers)), checks)
         yield "".join([encode(line) + "\n" for line in lines])
-    yield encode(end_line(last, now_us, digest.hexdigest(), findings, extras)) + "\n"
+    yield encode({**end_line(last, now_us, digest.hexdigest(), findings, extras), **notes}) + "\n"
 
 
 def _steps_between(branch: Branch, after: int, last: int) -> list[Step]:
@@ -242,6 +243,13 @@ def end_line(position: int, time_us: int, digest: str, findings: list[Finding], 
         **refused,
         **({"skipped": extras.skipped.document()} if extras.skipped else {}),
     }
+
+
+def notebook_fields(notebook: Notebook, branch: Branch) -> Line:
+    """Return a branch's title, marks and notes as fields of the end line, without those that are empty."""
+    notes = [{"position": each.position, **asdict(each.note)} for each in notebook.on(branch)]
+    fields: Line = {"title": notebook.title, "marks": notebook.marks, "notes": notes}
+    return {name: value for name, value in fields.items() if value}
 
 
 def running_digests(steps: list[Step], positions: set[int], digest: Digest) -> dict[int, str]:

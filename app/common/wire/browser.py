@@ -21,6 +21,7 @@ MAX_QUESTIONS: Final = 200
 Request = Annotated[int, Field(ge=0, le=2**53, description=FieldValues.request())]
 BranchId = Annotated[str, Field(min_length=1, max_length=16, description="main, A, B, ...")]
 Line = Annotated[str, Field(min_length=1, max_length=2_000, description=FieldValues.directive())]
+NoteId = Annotated[str, Field(pattern="^[a-z0-9]{1,16}$")]
 Position = Annotated[int, Field(ge=0, description=FieldValues.position())]
 
 
@@ -177,6 +178,41 @@ class RenameBranch(BrowserFrame):
     type: Literal["rename_branch"]
     branch: BranchId
     name: str = Field(min_length=1, max_length=60, description=FieldValues.name())
+
+
+class SaveNote(BrowserFrame):
+    """Put a note on a moment, or replace the note that has this ID. `right` is an index into `answers`."""
+
+    type: Literal["save_note"]
+    id: NoteId
+    branch: BranchId
+    position: Position
+    says: str
+    targets: list[str]
+    question: str
+    answers: list[str]
+    right: int | None
+
+
+class DeleteNote(BrowserFrame):
+    """Delete a note."""
+
+    type: Literal["delete_note"]
+    id: NoteId
+
+
+class RenameRun(BrowserFrame):
+    """Give the run a title, or with "" remove it."""
+
+    type: Literal["rename_run"]
+    title: str
+
+
+class MarkTargets(BrowserFrame):
+    """Replace the marks that belong to no note."""
+
+    type: Literal["mark"]
+    targets: list[str]
 
 
 class Seek(BrowserFrame):
@@ -392,6 +428,10 @@ AnyBrowserFrame = (
     | SelectBranch
     | Fork
     | RenameBranch
+    | SaveNote
+    | DeleteNote
+    | RenameRun
+    | MarkTargets
     | Seek
     | Resume
     | Explain

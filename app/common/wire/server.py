@@ -837,6 +837,29 @@ class Question(ServerFrame):
     details: dict[str, Any] = OPTIONAL
 
 
+class SentNote(Document):
+    """A note on the step at `position`, which `branch` has taken. Its question is asked at the position `asked_at`."""
+
+    id: str
+    branch: str
+    position: int
+    asked_at: int
+    says: str
+    targets: list[str]
+    question: str
+    answers: list[str]
+    right: int | None
+
+
+class RunNotes(ServerFrame):
+    """The run's title, its marks without a note, and the notes of all branches in order."""
+
+    type: Literal["notes"] = "notes"
+    title: str
+    marks: list[str]
+    notes: list[SentNote]
+
+
 class Viewers(ServerFrame):
     """The number of viewers."""
 
@@ -897,6 +920,7 @@ AnyServerFrame = (
     | NearMiss
     | Goals
     | Question
+    | RunNotes
     | Viewers
     | Heartbeat
     | Search

@@ -69,9 +69,10 @@ def check_branches(room: Room) -> None:
 def can_replace(room: Room, branch: Branch, position: int) -> bool:
     """Return whether only time has passed after a position, so that hiding the later steps hides nobody's work."""
     children = [each for each in room.session.timeline.branches.values() if each.parent is branch]
+    work = [*branch.recorded, *(each.position for each in room.session.notebook.on(branch))]
     return (
         branch is room.branch
-        and position >= max([branch.fork_position, *branch.recorded, *(each.fork_position for each in children)])
+        and position >= max([branch.fork_position, *work, *(each.fork_position for each in children)])
         and len(room.broadcast.replacements) < room.settings.max_branches
     )
 

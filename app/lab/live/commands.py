@@ -13,6 +13,7 @@ from app.common.wire.browser import (
     Answer,
     AnyBrowserFrame,
     CancelSearch,
+    DeleteNote,
     Diagnose,
     EarlierAnswers,
     Explain,
@@ -23,6 +24,7 @@ from app.common.wire.browser import (
     Fork,
     Intervene,
     JudgeGoal,
+    MarkTargets,
     MoveAction,
     NextInteresting,
     NextStop,
@@ -32,8 +34,10 @@ from app.common.wire.browser import (
     Preview,
     PreviewMove,
     RenameBranch,
+    RenameRun,
     RestartStep,
     Resume,
+    SaveNote,
     Seek,
     SelectBranch,
     SkipQuestion,
@@ -60,6 +64,7 @@ from app.lab.live.lesson_actions import (
     play_turn,
     schedule_lab_moves,
 )
+from app.lab.live.notes import edit_notes, write_annotation
 from app.lab.live.queries import answer_query
 from app.lab.live.questions import add_earlier_answers, check_question, submit_answer
 from app.lab.live.read_only import check_writable
@@ -78,6 +83,7 @@ from app.learning.lessons.designing import WHO
 from app.learning.lessons.lab_moves import LAB_MOVES
 from raft_core.script import ScriptError, parse_directive
 from raft_core.script.directive import Action, Query, Watch
+from raft_core.script.notes import Annotation
 from raft_core.sim.intervention import Intervention, Partition, Refusal
 from raft_core.sim.timeline import Branch
 
@@ -122,9 +128,17 @@ async def handle_frame(room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> Se
         check_writable(room)
     if isinstance(frame, Asking):
         return await _answer_to(room, viewer, frame)
+    if isinstance(frame, JudgeGoal | FindNearMiss):
+        return await judge_goal(room, frame)
+    await _carry_out(room, viewer, frame)
+    return None
+
+
+async def _carry_out(room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> None:
+    """Dispatch a frame that has no reply."""
     match frame:
-        case JudgeGoal() | FindNearMiss():
-            return await judge_goal(room, frame)
+        case SaveNote() | DeleteNote() | RenameRun() | MarkTargets():
+            await edit_notes(room, frame)
         case CancelSearch():
             cancel_search(room)
         case Play():
@@ -142,7 +156,6 @@ async def handle_frame(room: Room, viewer: Viewer, frame: AnyBrowserFrame) -> Se
             resume(room, viewer, frame)
         case EarlierAnswers() if room.owner is None:
             add_earlier_answers(room, frame.shown_outcomes, frame.locked_answers)
-    return None
 
 
 async def _answer_to(room: Room, viewer: Viewer, frame: Asking) -> ServerFrame | str:
@@ -204,6 +217,8 @@ async def intervene(room: Room, viewer: Viewer, frame: Intervene) -> ServerFrame
         return await _ask(room, viewer, frame, action)
     if frame.preview:
         return refused_frame(frame.request, action, Refusal("preview", Parts.preview_only()), viewer.words)
+    if isinstance(action, Annotation):
+        return await write_annotation(room, frame, action)
     if room.guide is not None and isinstance(action, Partition) and action.clients:
         return refused_frame(frame.request, action, Refusal("lesson", Parts.no_client_sides()), viewer.words)
     async with room.writing():

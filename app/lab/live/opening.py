@@ -24,6 +24,7 @@ from app.common.wire.server import FailedTest
 from app.common.workers import Workers
 from app.lab.live.directives import run_directive
 from app.lab.live.lesson_actions import resume_action
+from app.lab.live.notes import set_notebook
 from app.lab.live.recording import is_signed
 from app.lab.live.replay import best_version_of, read, replay, verified
 from app.lab.live.room import SLICE_S, Room
@@ -32,8 +33,10 @@ from app.learning.lessons import Scenario as LessonScenario
 from app.learning.lessons.history import LessonHistory
 from app.learning.lessons.model import is_private
 from raft_core.edition import rules_in
+from raft_core.notes import Notebook
 from raft_core.phrase import Phrases
 from raft_core.script import Script, ScriptError, parse
+from raft_core.script.notes import Annotation, annotate
 from raft_core.script.parse import parse_for_lesson
 from raft_core.script.words import MAX_BYTES
 from raft_core.sim.intervention import ChangeLink
@@ -214,11 +217,16 @@ async def _from_script(text: str, edition: int, builder: _Builder) -> Room:
         raise RequestError("bad_script", says, where="script", status=422) from None
     async with room.writing():
         began, room.is_running_script = 0.0, True
-        for action in script.doings:
+        notebook = Notebook(script.title)
+        for action in (each.action for each in script.directives):
             if monotonic() - began > SLICE_S:
                 await room.give_way()
                 began = monotonic()
-            await run_directive(room, room.branch, action)
+            if isinstance(action, Annotation):
+                notebook = annotate(notebook, action, room.branch, room.branch.last_position)
+            else:
+                await run_directive(room, room.branch, action)
+        set_notebook(room, notebook)
         room.is_running_script = False
     return room
 
@@ -261,4 +269,5 @@ async def _from_trace(text: str, builder: _Builder, history: LessonHistory, sign
     is_from_class = bool(trace.header.participant) or trace.header.given_until is not None
     room.is_signable = signer is not None and is_signed(text, signer) and not is_from_class
     await replay(room, trace, verification)
+    set_notebook(room, trace.notebook.until(room.branch.last_position))
     return room

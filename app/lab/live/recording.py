@@ -30,8 +30,8 @@ async def script_in_slices(session: Session, branch: Branch, give_way: GiveWay) 
 
 
 def _script_parts(session: Session, branch: Branch) -> Iterator[str]:
-    timeline = session.timeline
-    return script_parts(timeline.scenario, Lineage(timeline, branch), timeline.recorded(branch), branch.now_us)
+    timeline, steps = session.timeline, Lineage(session.timeline, branch)
+    return script_parts(timeline.scenario, steps, timeline.recorded(branch), branch.now_us, session.notebook.of(branch))
 
 
 def signed_trace(session: Session, branch: Branch, signer: Signer | None, header: Header, extras: Extras) -> str:

@@ -8,6 +8,7 @@ from app.common.errors import RequestError
 from app.common.texts import Errors
 from app.common.wire.browser import Preview, PreviewMove, read_frame
 from app.lab.live.alternatives import play_preview
+from app.lab.live.notes import file_stem
 from app.lab.live.recording import header_of, trace_in_slices
 from app.lab.live.room import Room
 from app.lab.live.timing import play_moved_run
@@ -26,7 +27,7 @@ class ShownRun:
     @property
     def stem(self) -> str:
         """The name of its files, without the extension."""
-        return f"orbital-raft-{self.room.id[:6]}-{'preview' if self.is_preview else self.run.branch.id}"
+        return file_stem(self.room.session.notebook, self.room.id, "preview" if self.is_preview else self.run.branch.id)
 
     async def trace(self) -> str:
         """Return its trace, without answers and without a signature."""

@@ -10,6 +10,7 @@ from typing import Final
 from app.common.data import data_folder
 from app.common.security import Signer
 from app.common.texts import Pages
+from app.lab.live.notes import file_stem
 from app.lab.live.recording import script_of, signed_trace
 from app.lab.offline.page import PageOrigin, SavedFile, offline_page
 from app.lab.offline.recording import Difference, Recording, recording_of_trace
@@ -60,7 +61,7 @@ def page_of_room(recording: Recording, traces: Mapping[str, tuple[Header, Extras
     header, _ = traces[MAIN]
     files: list[SavedFile] = []
     for branch in told.session.timeline.branches.values():
-        stem = f"orbital-raft-{recording.room[:6]}-{branch.id}"
+        stem = file_stem(recording.notebook, recording.room, branch.id)
         trace = signed_trace(told.session, branch, signer, *traces[branch.id])
         files.append(SavedFile(branch.id, "trace", f"{stem}.trace.jsonl", trace))
         files.append(SavedFile(branch.id, "script", f"{stem}.raft", script_of(told.session, branch)))

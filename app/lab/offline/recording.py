@@ -10,6 +10,7 @@ from typing import Final
 from app.common.languages import ENGLISH, Words
 from app.common.wire.server import Goal, Goals, Question, StepFigure
 from app.lab.live.answers import is_withheld
+from app.lab.live.notes import NOTES
 from app.lab.live.room import Room
 from app.learning.explain.causes import withholds_answers
 from app.learning.lessons import AnswerRefused, Answers, Lesson, Progress, Scenario
@@ -18,6 +19,7 @@ from app.learning.lessons.recorded import RecordedAnswers
 from app.learning.lessons.spoilers import Spoilers
 from raft_core.analysis.reruns.run import Run
 from raft_core.check import Checks
+from raft_core.notes import NO_NOTES, Notebook
 from raft_core.script import View
 from raft_core.sim.scenario import Scenario as Setup
 from raft_core.sim.step import Step
@@ -73,6 +75,7 @@ class Recording:
     difference: Difference | None = None
     words: Words = ENGLISH
     answered: Collection[str] | None = None
+    notebook: Notebook = NO_NOTES
 
     @property
     def steps(self) -> int:
@@ -98,6 +101,7 @@ def recording_of_room(room: Room, shown: str, words: Words = ENGLISH) -> Recordi
         for branch in room.session.timeline.branches.values()
     ]
     notices = {kind: notice.text for kind, notice in room.broadcast.notices.items() if notice.for_newcomers}
+    notices.pop(NOTES, None)
     if verdict := room.reached_goals.get(shown):
         notices["goal_verdict"] = verdict.encode()
     lesson = None
@@ -119,6 +123,7 @@ def recording_of_room(room: Room, shown: str, words: Words = ENGLISH) -> Recordi
             for each in room.session.timeline.branches.values()
             if not is_withheld(room, each, each.last_position)
         ],
+        notebook=room.session.notebook,
     )
 
 
@@ -126,7 +131,10 @@ def recording_of_preview(room: Room, run: Run, words: Words) -> Recording:
     """Take a snapshot of a previewed run as the only branch, without the room's lesson."""
     timeline, branch = run.session.timeline, run.branch
     strand = BranchRecording(MAIN, MAIN, None, 0, timeline.recorded(branch), branch.last_position, branch.now_us)
-    return Recording(timeline.scenario, [strand], MAIN, room.title, room.id, words=words, answered=[MAIN])
+    notebook = run.session.notebook.of(branch)
+    return Recording(
+        timeline.scenario, [strand], MAIN, room.title, room.id, words=words, answered=[MAIN], notebook=notebook
+    )
 
 
 def _with_titles(frame: Goals, scenario: Scenario) -> Goals:
@@ -167,6 +175,7 @@ def recording_of_trace(trace: Trace, title: str, lesson: tuple[Lesson, Scenario]
         learner.notices() if learner is not None else (),
         difference,
         answered=[] if learner is not None and learner.withholds_answers else [MAIN],
+        notebook=trace.notebook,
     )
 
 

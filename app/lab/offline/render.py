@@ -11,6 +11,7 @@ from typing import Final
 from app.common.languages import Words
 from app.common.wire.server import PaceNow, RoomLimits, Welcome
 from app.lab.live.broadcast import Broadcast
+from app.lab.live.notes import notes_frame
 from app.lab.live.stream import Stream
 from app.lab.offline.answers import MAX_SUBJECTS, answer_rows, list_subjects
 from app.lab.offline.reasons import Reasons
@@ -20,6 +21,7 @@ from raft_core import ENGINE_VERSION
 from raft_core.analysis.facts.action_sentences import describe_action_at
 from raft_core.analysis.reruns.run import Run
 from raft_core.analysis.why.model import Subject
+from raft_core.notes import NO_NOTES
 from raft_core.script import format_scenario
 from raft_core.session import Session
 from raft_core.sim.step import Step
@@ -83,9 +85,12 @@ class _Renderer:
                 self.broadcast.replacements.add(branch.id)
             frames += self._play(recorded, branch, self.broadcast.stream(branch.id))
         frames = [self._welcome(), start, *frames, *self.recording.notices]
+        self.session.notebook = self.recording.notebook
+        if self.recording.notebook != NO_NOTES:
+            frames.append(notes_frame(self.session).encode())
         return RenderedSession(
             self.session,
-            self.recording.title,
+            self.recording.notebook.title or self.recording.title,
             frames,
             self.reasons,
             self.taken,

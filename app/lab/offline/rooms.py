@@ -70,4 +70,4 @@ def _trace_header(room: Room, branch: Branch) -> tuple[Header, Extras]:
 def _cache_key(recording: Recording) -> object:
     """Return the cache key for a recording's page."""
     strands = [(branch.id, branch.name, branch.last_position, branch.now_us) for branch in recording.strands]
-    return recording.room, recording.shown, recording.words.tag, strands, list(recording.notices)
+    return recording.room, recording.shown, recording.words.tag, strands, list(recording.notices), recording.notebook

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 from collections.abc import AsyncIterator, Awaitable, Callable
+from urllib.parse import quote
 
 from fastapi import APIRouter, Depends, Request, Response
 from starlette.responses import JSONResponse, PlainTextResponse
@@ -295,6 +296,7 @@ async def _log_of(shown: ShownRun) -> str:
 
 
 def _download(content: str | bytes, name: str, media_type: str) -> Response:
-    headers = {"Content-Disposition": f'attachment; filename="{name}"', "Cache-Control": "no-store"}
+    parameter = f'filename="{name}"' if name.isascii() else f"filename*=utf-8''{quote(name)}"
+    headers = {"Content-Disposition": f"attachment; {parameter}", "Cache-Control": "no-store"}
     charset = "; charset=utf-8" if isinstance(content, str) else ""
     return Response(content, media_type=f"{media_type}{charset}", headers=headers)

@@ -80,6 +80,20 @@ class BranchNamed(BranchRecord, kind="named"):
     name: str
 
 
+class RunAnnotated(BranchRecord, kind="annotated"):
+    """A `title`, `marks` or `note` directive was applied at a position. `id` is that of the note."""
+
+    position: int
+    directive: str
+    id: str = optional("")
+
+
+class NoteDeleted(BranchRecord, kind="unnoted"):
+    """A note was deleted."""
+
+    id: str
+
+
 class SkippingEnded(BranchRecord, kind="skipped"):
     """The lab has given the lesson back to the learner, at `step` if it got there."""
 
@@ -166,6 +180,8 @@ RoomRecord = (
     | BranchSelected
     | BranchReopened
     | BranchNamed
+    | RunAnnotated
+    | NoteDeleted
     | SkippingEnded
     | DesignsResumed
     | EdgeReached

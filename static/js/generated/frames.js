@@ -806,6 +806,28 @@
  */
 
 /**
+ * A note on the step at `position`, which `branch` has taken. Its question is asked at the position `asked_at`.
+ * @typedef {object} SentNote
+ * @property {string} id
+ * @property {string} branch
+ * @property {number} position
+ * @property {number} asked_at
+ * @property {string} says
+ * @property {string[]} targets
+ * @property {string} question
+ * @property {string[]} answers
+ * @property {number|null} right
+ */
+
+/**
+ * The run's title, its marks without a note, and the notes of all branches in order.
+ * @typedef {object} RunNotes
+ * @property {string} title
+ * @property {string[]} marks
+ * @property {SentNote[]} notes
+ */
+
+/**
  * The number of viewers.
  * @typedef {object} Viewers
  * @property {number} count
@@ -863,6 +885,7 @@
  *   ({type: "near_miss"} & NearMiss) |
  *   ({type: "goals"} & Goals) |
  *   ({type: "question"} & Question) |
+ *   ({type: "notes"} & RunNotes) |
  *   ({type: "viewers"} & Viewers) |
  *   ({type: "heartbeat"} & Heartbeat) |
  *   ({type: "search"} & Search)
@@ -870,7 +893,7 @@
  */
 
 /** The types of the frames that the server sends. */
-export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "decision", "other_run", "alternative", "diagnosis", "goal_verdict", "timing", "near_miss", "goals", "question", "viewers", "heartbeat", "search"]);
+export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "decision", "other_run", "alternative", "diagnosis", "goal_verdict", "timing", "near_miss", "goals", "question", "notes", "viewers", "heartbeat", "search"]);
 
 /**
  * A frame from the browser, before the socket adds `request`.
@@ -890,6 +913,10 @@ export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace"
  *   {type: "select_branch", branch: string} |
  *   {type: "fork", branch: string, position: number} |
  *   {type: "rename_branch", branch: string, name: string} |
+ *   {type: "save_note", id: string, branch: string, position: number, says: string, targets: string[], question: string, answers: string[], right: number|null} |
+ *   {type: "delete_note", id: string} |
+ *   {type: "rename_run", title: string} |
+ *   {type: "mark", targets: string[]} |
  *   {type: "seek", branch: string, position: number} |
  *   {type: "resume", branch: string, position: number, until?: number} |
  *   {type: "explain", branch: string, position: number, server: string|null, index: number, now: number, is_stall: boolean, client: string} |

@@ -25,15 +25,15 @@ const UNREAD_METRIC =
 const MAX_SCRAPED_BYTES = 256 * MIB;
 
 /**
- * Detect a file's type. A trace's lines have a `type` field, a script starts with `cluster`, and anything else is a
- * log.
+ * Detect a file's type. A trace's lines have a `type` field, a script starts with `cluster` or `title`, and
+ * anything else is a log.
  * @param {string} head the beginning of a file
  * @param {string} [name]
  * @returns {"script"|"trace"|"log"}
  */
 export function kindOf(head, name = "") {
   const first = head.split("\n").map((line) => line.trim()).find((line) => line && !line.startsWith("#")) ?? "";
-  if (!first || name.endsWith(".raft") || /^cluster\b/i.test(first)) return "script";
+  if (!first || name.endsWith(".raft") || /^(cluster\b|title\s+")/i.test(first)) return "script";
   if (!first.startsWith("{")) return "log";
   try {
     return "type" in JSON.parse(first) ? "trace" : "log";

@@ -399,6 +399,7 @@ export function createReceive(lab) {
     },
     // The socket keeps heartbeats to itself.
     heartbeat: () => {},
+    notes: (frame) => void (uiState.notebook = frame),
     viewers: (frame) => void (uiState.viewers = frame.count),
     search: (frame) => searched(lab, frame),
   };

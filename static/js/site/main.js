@@ -188,7 +188,9 @@ async function download(event) {
   event.preventDefault();
   const response = await fetch(link.href);
   if (!response.ok) return alert((await response.json()).says);
-  saveFile(/filename="(.*)"/.exec(response.headers.get("content-disposition") ?? "")?.[1] ?? "", await response.blob());
+  const [, name = ""] = /filename(?:="|\*=utf-8'')([^"]*)/.exec(response.headers.get("content-disposition") ?? "") ??
+    [];
+  saveFile(decodeURIComponent(name), await response.blob());
 }
 
 /** Prepare for the visitor's next click, for the loss of the network, and for a new build. */

@@ -77,6 +77,7 @@ import { speedAfter } from "./pacing.js";
  * @property {boolean} [isDiagnosing]
  * @property {ViewModel["askedDiagnosis"]} [askedDiagnosis]
  * @property {(Diagnosis & {drawn: number})|null} [diagnosis] `drawn` is the number of the attempt on the stage
+ * @property {import("../generated/frames.js").RunNotes} [notebook]
  * @property {Goal[]} goals
  * @property {ViewModel["skipped"]} [skipped]
  * @property {ViewModel["opening"]} [opening]

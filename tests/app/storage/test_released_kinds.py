@@ -41,6 +41,8 @@ IN_NO_FOLDER = {
     "course login_erased": IN_MEMORY,
     "course deletion_allowed": "No release has it yet.",
     "progress copied": "No release has it yet.",
+    "room annotated": "No release has it yet.",
+    "room unnoted": "No release has it yet.",
     "class listed": REPLACED,
     "homework listed": REPLACED,
     "homework serviced": BEFORE_COURSES,

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from app.lab.live.notes import notebook_records
 from app.lab.live.room import Room
 from app.lab.saving.notes import Note
 from app.lab.saving.records import (
@@ -37,7 +38,7 @@ def first_notes(room: Room, created: int) -> list[Note]:
         replay=room.replay.model_dump() if room.replay is not None else None,
         is_signable=room.is_signable,
     )
-    return [Note.of(opened), *history_of(room)]
+    return [Note.of(opened), *history_of(room), *map(Note.of, notebook_records(room.session.notebook))]
 
 
 def history_of(room: Room) -> list[Note]:

@@ -13,6 +13,7 @@ from app.common.errors import RequestError
 from app.common.monitoring.logging_json import LOGGER
 from app.lab.live.branching import activate, fork, fork_for_step, reopen, replace
 from app.lab.live.lesson_actions import read_plan
+from app.lab.live.notes import redo_notes
 from app.lab.live.questions import answered
 from app.lab.live.room import Room
 from app.lab.live.skipping import begin_skipping, end_skipping
@@ -31,10 +32,12 @@ from app.lab.saving.records import (
     EdgeReached,
     EdgeRecord,
     MovesPlanned,
+    NoteDeleted,
     NotesPacked,
     QuestionAnswered,
     RoomOpened,
     RoomRestored,
+    RunAnnotated,
     SkippingBegan,
     SkippingEnded,
 )
@@ -139,6 +142,8 @@ class Rebuilding:
                 reopen(room, branch)
             case BranchNamed():
                 branch.name = record.name
+            case RunAnnotated() | NoteDeleted():
+                redo_notes(room, branch, record)
             case DesignsResumed():
                 if room.guide is not None:
                     room.guide.resume_planned_actions(branch)
@@ -188,7 +193,8 @@ class Rebuilding:
             until = next((later.edge.position for later in self._following(branch, index)), None)
             if until == branch.last_position:
                 return
-            count = action.count if until is None else until - branch.last_position
+            limits = (action.count, None if until is None else until - branch.last_position)
+            count = min((each for each in limits if each is not None), default=None)
             with contextlib.suppress(RuntimeError):
                 for step in self._room.session.settle(branch, count):
                     await self._take(branch, step)

@@ -51,6 +51,7 @@ from app.common.wire.events import EVENT_MODELS
 from app.common.wire.fields import Shape
 from app.common.wire.schema import frame_type
 from app.learning.lessons.unexpected import HARMLESS_VERBS
+from raft_core import notes
 from raft_core.analysis.status import model as status
 from raft_core.analysis.status.severity import UNSAFE_PROPERTIES
 from raft_core.settings import DEFAULTS, SETTINGS, TIMINGS
@@ -148,6 +149,9 @@ class TypeFile:
 
     def add_set(self, name: str, description: str, members: Iterable[str]) -> None:
         self._blocks.append(f"/** {description} */\nexport const {name} = new Set({dumps([*members])});")
+
+    def add_constant(self, name: str, description: str, value: object) -> None:
+        self._blocks.append(f"/** {description} */\nexport const {name} = {dumps(value)};")
 
     def add_defaults(self, name: str, description: str, document: type, instance: BaseModel) -> None:
         """Add a constant of the type `document`, with the values that `instance` has for its keys."""
@@ -287,6 +291,9 @@ def generate() -> dict[Path, str]:
     numbered = [frame_type(frame) for frame in browser.BROWSER_FRAMES if "request" in frame.model_fields]
     room.add_set("NUMBERED", "The types of the frames that need a `request` number, which the reply repeats.", numbered)
     room.add_set("HARMLESS_VERBS", "The verbs of Raft script that disturb no lesson.", HARMLESS_VERBS)
+    limits = {"notes": notes.MAX_NOTES, "targets": notes.MAX_TARGETS, "answers": notes.MAX_ANSWERS}
+    limits |= {"text": notes.MAX_TEXT, "title": notes.MAX_TITLE, "answer": notes.MAX_ANSWER}
+    room.add_constant("NOTE_LIMITS", "The most notes, marks and answers, and the most characters in texts.", limits)
     room.add_set("UNSAFE_PROPERTIES", "The properties whose violation is harm.", sorted(UNSAFE_PROPERTIES))
     new = assignments.NewAssignment(kind="homework", title="")
     files["assignments.js"].add_defaults(

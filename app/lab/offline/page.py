@@ -74,6 +74,12 @@ WITHOUT_ROOM: Final = {
     """,
     "views/stage/drag.js": "export const dropAt = null; export const dropClientAt = null;",
     "input/client_menu.js": "export const clientMenu = () => null;",
+    "views/notes/editor.js": "export const drawEditor = null; export const drawMarks = null;",
+    "room/actions/note_editing.js": """
+        export const addNote = () => {}; export const setMarks = () => {}; export const toggleMark = null;
+        export const changeNote = null; export const deleteNote = null; export const editNote = null;
+        export const finishNote = null; export const renameRun = null;
+    """,
     "views/timing/link.js": "export const timingLink = null;",
     "views/palette.js": "export const createPalette = () => ({ open() {}, update() {} });",
 }

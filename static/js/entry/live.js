@@ -3,6 +3,8 @@
 /** @import { Lab, Listeners, Source } from "../room/lab.js" */
 /** @import { Seat } from "../room/session.js" */
 
+import { createExampleKeeper } from "../room/examples.js";
+import { createExamplesMenu } from "../lab/examples_menu.js";
 import { listenToDrops, pickFile } from "../input/files.js";
 import { pauseWhileHidden } from "../room/hidden_tab.js";
 import { createChallengeJudge } from "../lab/challenge.js";
@@ -172,7 +174,11 @@ async function start() {
       ? null
       : createStartLogs(landmark("logs"), (action) => lab.send(action), watchRun);
     const judges = demonstration ? [] : [createChallengeJudge(() => lab), createNearMissFinder(() => lab)];
-    const views = attending?.views ?? [demonstration, startLogs, ...judges].filter((view) => view !== null);
+    const examples = demonstration || attending || watched || document.body.dataset.inEditor
+      ? []
+      : [createExampleKeeper(() => lab, seat), createExamplesMenu(landmark("top"), (action) => lab.send(action))];
+    const views = attending?.views ??
+      [demonstration, startLogs, ...judges, ...examples].filter((view) => view !== null);
     /** @type {Lab} */
     const lab = openLab(roomOf(seat, attending), null, views);
     startLogs?.mount();

@@ -42,7 +42,7 @@ function showFigure(seat, figure, fragment) {
   let hasEnded = false;
   const step = () => lab.send({ type: "step", by: 1 });
   const lab = openCompactLab(seat, [{
-    update({ state, edge, position, playing, branch }) {
+    update({ state, edge, position, playing, branch, notes = [] }) {
       if (!state || (!isReady && (lab.requestedPosition !== null || edge.position < lab.joined))) return;
       if (!isReady) {
         isReady = true;
@@ -52,7 +52,8 @@ function showFigure(seat, figure, fragment) {
         hasEnded = position >= Math.min(figure.to, lab.joined);
       }
       // Messages that were delivered by hand take no time, so Play would show them all at once.
-      drawBar(figure, fragment, state.settings.network === "manual" && position < edge.position ? step : null);
+      const mayStep = state.settings.network === "manual" && position < edge.position && notes.length === 0;
+      drawBar(figure, fragment, mayStep ? step : null);
       if (hasEnded || branch !== "main") return;
       // Pause once at the end of the figure. After that, Play lets the cluster run on.
       if (playing) lab.resumeAtEdge = false;

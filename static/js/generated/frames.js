@@ -943,5 +943,8 @@ export const NUMBERED = new Set(["intervene", "act", "restart_step", "open_step"
 /** The verbs of Raft script that disturb no lesson. */
 export const HARMLESS_VERBS = new Set(["client", "deliver", "heartbeat"]);
 
+/** The most notes, marks and answers, and the most characters in texts. */
+export const NOTE_LIMITS = {"notes": 50, "targets": 16, "answers": 6, "text": 280, "title": 100, "answer": 100};
+
 /** The properties whose violation is harm. */
 export const UNSAFE_PROPERTIES = new Set(["election_safety", "exactly_once", "leader_append_only", "leader_completeness", "linearizability", "log_matching", "state_machine_safety"]);

@@ -58,6 +58,8 @@ function everywhere(lab) {
     "]": () => ({ type: "rail", side: "inspector" }),
     "Shift+H": () => ({ type: "directive", text: "heal" }),
     "Shift+P": () => ({ type: "projector" }),
+    "Shift+N": () => ({ type: "add_note" }),
+    "Shift+X": () => ({ type: "clear_marks" }),
     y: () => why(lab),
     z: () => ({ type: "view", view: "other" }),
     v: () => ({ type: "select", selection: null }),
@@ -70,18 +72,21 @@ function everywhere(lab) {
 }
 
 /**
- * Return the action for Escape: close the side panel, the strip, the other run or the diagnosis, else clear the
- * selection, else leave projector mode.
+ * Return the action for Escape: close the editor, the side panel, the strip, the other run or the diagnosis, else clear
+ * the selection, else close the note or leave projector mode.
  * @param {Lab} lab
  * @returns {Action}
  */
 function leave(lab) {
   const { side, projector, selection, viewpoint } = lab.uiState;
+  if (lab.uiState.draft) return { type: "finish_note" };
+  if (lab.uiState.isMarking) return { type: "marking", on: false };
   if (side) return { type: "side", side: null };
   if (lab.uiState.timing) return { type: "close_timing" };
   if (lab.uiState.otherRun?.isShown) return { type: "other_run", change: null };
   if (lab.uiState.isDiagnosing) return { type: "show_diagnosis", on: false };
   if (viewpoint && !selection) return { type: "viewpoint", server: null };
+  if (!projector && !selection && currentModel(lab).note) return { type: "close_note" };
   return projector && !selection ? { type: "projector" } : { type: "select", selection: null };
 }
 
@@ -101,7 +106,7 @@ function why(lab) {
 function nameOf(event) {
   const arrow = event.key.startsWith("Arrow");
   if (event.shiftKey && arrow) return `Shift+${event.key}`;
-  if (event.shiftKey && /^[HP]$/.test(event.key)) return `Shift+${event.key}`;
+  if (event.shiftKey && /^[HNPX]$/.test(event.key)) return `Shift+${event.key}`;
   return /^[A-Z]$/.test(event.key) ? event.key.toLowerCase() : event.key;
 }
 
@@ -231,7 +236,7 @@ function handle(lab, event) {
     if (tab) lab.send({ type: "tab", tab });
     return tab !== undefined;
   }
-  if (event.key === "n" || event.key === "N") {
+  if (nameOf(event) === "n") {
     lab.send({ type: "unfold", panel: "clients", open: true });
     document.getElementById("client")?.dispatchEvent(new CustomEvent("wanted"));
     return true;

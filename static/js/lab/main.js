@@ -3,6 +3,8 @@
 /** @import { Connection, Recorded, Send, View, ViewModel } from "../types/view.js" */
 /** @import { Lab, Listeners, Source } from "../room/lab.js" */
 
+import { createNoteBar } from "../views/notes/bar.js";
+import { createMarking } from "../views/notes/marking.js";
 import { createSend } from "../room/actions.js";
 import { restorePanels } from "../room/actions/layout.js";
 import { listenToKeys } from "../input/keys.js";
@@ -231,6 +233,7 @@ export function openLab(makeSource, recorded = null, more = []) {
   const store = new Store();
   /** @type {Send} */
   const send = (action) => lab.send(action);
+  const marking = createMarking(send);
   const { toasts, narrator, menu, help, palette } = createServiceViews(send, recorded === null);
   const client = createClientCard(landmark("client"), send);
   /** @type {Lab} */
@@ -292,7 +295,8 @@ export function openLab(makeSource, recorded = null, more = []) {
   const fromViewpoint = createViewpointFilter();
   const asSeen = (/** @type {View} */ view) => inOtherRun(fromViewpoint(view));
   const askers = [createOutlineFiller(lab), blame, decisions, createRequestCanceller(lab)];
-  const services = [menu, palette, narrator, asSeen(headline), ...askers];
+  const noteBar = createNoteBar(landmark("time"), send, (says) => narrator.speak(says));
+  const services = [menu, palette, narrator, asSeen(headline), noteBar, marking, ...askers];
   const loop = new Loop(lab, [...makeViews(send, asSeen, client, actions, narrator), ...services, ...more]);
   lab.changed = () => loop.changed();
   lab.grown = () => loop.grown();

@@ -35,6 +35,6 @@ function goTo(lab, { branch, position, step }) {
   if (step) lab.send({ type: "read", step: resolveStep(scenarioOf(lab.uiState.lesson), step), turned: false });
   if (branch && lab.store.branches.some(({ id }) => id === branch)) lab.send({ type: "branch", branch });
   const at = Math.min(position ?? 0, lab.playhead.edge.position);
-  lab.send({ type: "seek", position: at });
+  lab.send(at > 0 ? { type: "seek", position: at } : { type: "start_example" });
   if (at > 0) lab.send({ type: "select", selection: { kind: "event", id: String(at), position: at } });
 }

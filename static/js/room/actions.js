@@ -46,6 +46,17 @@ import {
   showViewpoint,
 } from "./actions/page.js";
 import { keepOtherRun, keepPreview, playOtherRun, showOtherRun } from "./actions/other_run.js";
+import { closeNote, goToNote, returnToExample, showNote, startExample } from "./actions/notes.js";
+import {
+  addNote,
+  changeNote,
+  deleteNote,
+  editNote,
+  finishNote,
+  renameRun,
+  setMarks,
+  toggleMark,
+} from "./actions/note_editing.js";
 import { intervene } from "./actions/interventions.js";
 import {
   follow,
@@ -81,6 +92,17 @@ const LEAVES_OTHER_RUN = new Set([
   "fork",
   "compare",
 ]);
+/** These actions, like those that move the playhead, first save and close the note that is being edited. */
+const ENDS_NOTE = new Set([
+  "undo",
+  "branch",
+  "export",
+  "copy_link",
+  "embed",
+  "add_to_lecture",
+  "save_picture",
+  "projector",
+]);
 const MOVES_PLAYHEAD = new Set([
   "play_branch",
   "show_break",
@@ -89,6 +111,10 @@ const MOVES_PLAYHEAD = new Set([
   "choose_question",
   "show_moment",
   "watch_again",
+  "go_to_note",
+  "show_note",
+  "return_to_example",
+  "start_example",
   ...PLAYBACK,
   "act",
   "answer",
@@ -130,6 +156,12 @@ function leavesTiming({ uiState: { timing }, playhead }, action) {
 function mustWait({ uiState, playhead }, { type }) {
   return uiState.syncRequest !== null && PLAYBACK.has(type) && openQuestion(uiState, playhead.branch) !== null;
 }
+
+/**
+ * Return whether Play and Page Down stop at the notes. A lesson has its own stops, and so has something that is followed.
+ * @param {Lab} lab
+ */
+const readsNotes = ({ uiState }) => !uiState.lesson && !uiState.followed;
 
 /**
  * @param {Lab} lab
@@ -174,11 +206,30 @@ export function createSend(lab) {
     },
     seek_time: ({ time_us }) => seekTime(lab, time_us),
     load_history: () => void loadHistory(lab),
-    play: () => play(lab),
+    play: () => (readsNotes(lab) && !playhead.live && goToNote(lab, 1)) || play(lab),
     pause: () => pause(lab),
     step: ({ by }) => step(lab, by),
     interesting: ({ by }) => interesting(lab, by),
-    stop: ({ by }) => stepToStop(lab, by),
+    stop: ({ by }) => (readsNotes(lab) && goToNote(lab, by)) || stepToStop(lab, by),
+    go_to_note: ({ by }) => goToNote(lab, by) || (by < 0 && startExample(lab)),
+    show_note: ({ id, isQuestion }) => showNote(lab, id, isQuestion),
+    close_note: () => closeNote(lab),
+    answer_note: ({ id, answer }) => {
+      uiState.givenAnswers = { ...uiState.givenAnswers, [id]: answer };
+      goToNote(lab, 1);
+    },
+    return_to_example: () => returnToExample(lab),
+    start_example: () => startExample(lab),
+    add_note: () => addNote(lab),
+    edit_note: ({ id }) => editNote(lab, id),
+    change_note: ({ change }) => changeNote(lab, change),
+    finish_note: () => finishNote(lab),
+    delete_note: () => deleteNote(lab),
+    toggle_mark: ({ target }) => toggleMark(lab, target),
+    clear_marks: () => setMarks(lab, []),
+    marking: ({ on }) => void (uiState.isMarking = on),
+    rename_run: ({ title }) => renameRun(lab, title),
+    add_to_lecture: () => {},
     follow: ({ topic }) => follow(lab, topic),
     speed: ({ value }) => setSpeed(lab, value),
     live: () => playhead.toEdge(),
@@ -264,6 +315,7 @@ export function createSend(lab) {
   };
   return (action) => {
     const handle = /** @type {(action: any) => void} */ (handlers[action.type]);
+    if (uiState.draft && (MOVES_PLAYHEAD.has(action.type) || ENDS_NOTE.has(action.type)) && !finishNote(lab)) return;
     if (MOVES_PLAYHEAD.has(action.type)) [uiState.stepping, lab.jumpsToStop] = [STEPPING.has(action.type), false];
     // Only a branch has the history that the space-time view draws.
     if (action.type === "view" && action.view !== "ring") keepPreview(lab);

@@ -3,6 +3,7 @@
 /** @import { ServerFrame } from "../generated/frames.js" */
 /** @import { Lab } from "./lab.js" */
 
+import { receiveNotes } from "./actions/notes.js";
 import { forgetActsFrom, isBeginner } from "./actions/lesson.js";
 import { continueIntervention, reportFailure, showAnswer, UNDO } from "./actions/interventions.js";
 import { adoptPace } from "./actions/playback.js";
@@ -45,6 +46,7 @@ function welcome(lab, frame) {
   setPhrases({ ...frame.phrases, ...frame.sentences }, globalThis.document?.documentElement.lang);
   store.setBranches(frame.branches);
   uiState.life = frame.life;
+  uiState.room = frame.room;
   uiState.ending = null;
   uiState.opensStep = null;
   uiState.role = frame.role;
@@ -399,7 +401,7 @@ export function createReceive(lab) {
     },
     // The socket keeps heartbeats to itself.
     heartbeat: () => {},
-    notes: (frame) => void (uiState.notebook = frame),
+    notes: (frame) => receiveNotes(lab, frame),
     viewers: (frame) => void (uiState.viewers = frame.count),
     search: (frame) => searched(lab, frame),
   };

@@ -2,6 +2,7 @@
 
 /** @import { Lab } from "./lab.js" */
 
+import { shownNotes } from "./actions/notes.js";
 import { at } from "../page/base.js";
 import { saveInTab } from "../page/tab_storage.js";
 import { shownRun } from "../state/other_run.js";
@@ -29,17 +30,18 @@ export async function copyScript(lab) {
 }
 
 /**
- * Copy a link that opens this run at the current position for any user of this server.
+ * Copy a link that opens this run for any user of this server: at the current position, or an example at its beginning.
  * @param {Lab} lab
  */
 export async function copyLink(lab) {
-  const { position, last } = shownRun(lab);
+  const { position, last, preview } = shownRun(lab);
+  const isExample = !preview && shownNotes(lab).length > 0;
   const script = await scriptOf(lab);
   if (script === null) return;
   const link = `${location.origin}${at("/lab")}${await fragmentOf(
     script,
     lab.uiState.edition.own,
-    position < last ? position : null,
+    position < last && !isExample ? position : null,
   )}`;
   if (link.length > MAX_LINK_LENGTH) {
     return lab.notify({
@@ -48,7 +50,10 @@ export async function copyLink(lab) {
       }),
     });
   }
-  await copy(lab, link, t("Link copied. It opens this run at event {at}.", { at: count(position) }));
+  const says = isExample
+    ? t("Link copied. It opens this example at its beginning.")
+    : t("Link copied. It opens this run at event {at}.", { at: count(position) });
+  await copy(lab, link, says);
 }
 
 /**

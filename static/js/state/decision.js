@@ -16,7 +16,7 @@ const isChosen = ({ stepping, selection, position, cause }) =>
  * @param {ViewModel} vm
  */
 export function mayDrawDecision(vm) {
-  if (vm.playing || vm.rate || !vm.step || vm.viewpoint || vm.isDiagnosing) return false;
+  if (vm.playing || vm.rate || !vm.step || vm.viewpoint || vm.isDiagnosing || vm.note) return false;
   // Labels could answer a question, or use Raft's words before a lesson has introduced them.
   if (vm.held || vm.awaitsAnswer || vm.verbs || vm.inAssignment?.vote || vm.shown?.has("terms") === false) return false;
   if (!vm.lesson) return true;
@@ -44,9 +44,11 @@ export function shownDecision(vm, { foundDecision: found }) {
 }
 
 /**
- * Return what the logs point at: the marks of a decision, or else the targets of a lesson or an answer. A remark
+ * Return what the logs point at: the marks of a decision and the user, or else the targets of a lesson or an answer. A remark
  * is about values that were not compared, so they get no frame.
- * @param {Pick<ViewModel, "decision"|"targets">} vm
+ * @param {Pick<ViewModel, "decision"|"targets"|"marks">} vm
  */
-export const pointedTargets = ({ decision, targets = [] }) =>
-  decision ? [...new Set(decision.labels.flatMap((label) => label.look === "remark" ? [] : label.targets))] : targets;
+export const pointedTargets = ({ decision, targets = [], marks = [] }) =>
+  decision
+    ? [...new Set([...decision.labels.flatMap((label) => label.look === "remark" ? [] : label.targets), ...marks])]
+    : targets;

@@ -118,6 +118,7 @@ export function withOtherRun(vm) {
     isPreview: true,
     targets: undefined,
     figure: null,
+    note: null,
     decision: null,
     cause: null,
     diagnosis: null,

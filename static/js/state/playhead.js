@@ -27,6 +27,8 @@ const FAR_BEHIND = 3;
 /** Pauses before and after a replayed segment. */
 const LEAD_IN_US = 600_000;
 const LEAD_OUT_US = 1_200_000;
+/** The pause after an action on the way to a position, and the limit of all those pauses together. */
+const [ACTION_US, ALL_ACTIONS_US] = [600_000, 4_000_000];
 
 /**
  * The queries that the playhead makes on the history.
@@ -72,6 +74,11 @@ export class Playhead {
   #glide = null;
   /** @type {Showing|null} */
   #showing = null;
+  /**
+   * The positions at which a replay is still to pause. It ends at the last.
+   * @type {{positions: number[], pause_us: number, waits_us: number}|null}
+   */
+  #way = null;
 
   /** @param {Track} track */
   constructor(track) {
@@ -99,6 +106,7 @@ export class Playhead {
     if (this.#glide) this.#glideOn(passed_us);
     else if (this.live) this.#follow(passed_us, pace);
     else if (this.replaying && this.#showing) this.#showOn(this.#showing, passed_us, pace);
+    else if (this.replaying && this.#way) this.#playOn(this.#way, passed_us, pace);
     else if (this.replaying) this.#replay(passed_us, pace);
     else this.rate = 0;
     return position !== this.position || time_us !== this.time_us || live !== this.live;
@@ -230,6 +238,42 @@ export class Playhead {
     }
   }
 
+  /** The position at which the replay will end, or null if it goes on to the edge or there is none. */
+  get destination() {
+    return this.replaying ? this.#way?.positions.at(-1) ?? null : null;
+  }
+
+  /**
+   * Replay up to a position. Actions take no simulated time, so the replay pauses after each.
+   * @param {number} position
+   * @param {number[]} actions their positions
+   */
+  playTo(position, actions) {
+    this.seek(this.target, { past: true });
+    const positions = [...actions.filter((each) => this.position < each && each < position), position];
+    this.replay();
+    this.#way = { positions, pause_us: Math.min(ACTION_US, ALL_ACTIONS_US / positions.length), waits_us: 0 };
+  }
+
+  /**
+   * @param {{positions: number[], pause_us: number, waits_us: number}} way
+   * @param {number} passed_us
+   * @param {Pace} pace
+   */
+  #playOn(way, passed_us, pace) {
+    way.waits_us -= passed_us;
+    if (way.waits_us > 0) return;
+    const [next] = way.positions;
+    const end_us = this.track.timeOf(this.branch, next) ?? this.time_us;
+    this.time_us = Math.min(this.#timeAfter(passed_us, pace), end_us);
+    this.position = Math.min(next, Math.max(this.position, this.track.positionAt(this.branch, this.time_us)));
+    this.#setRate(this.pacing(pace));
+    if (this.time_us < end_us) return;
+    if (way.positions.length === 1) return void this.seek(next);
+    Object.assign(way, { positions: way.positions.slice(1), waits_us: way.pause_us });
+    [this.position, this.rate] = [next, 0];
+  }
+
   /** The ID of the segment that is being replayed, or null. */
   get showing() {
     return this.#showing?.what ?? null;
@@ -314,7 +358,7 @@ export class Playhead {
     const at = Math.max(0, Math.min(position, edge.position));
     const time_us = this.track.timeOf(this.branch, at);
     if (time_us === null) return false;
-    this.#showing = null;
+    this.#showing = this.#way = null;
     this.replaying = false;
     this.rate = 0;
     const live = at === edge.position && !how.past;
@@ -380,7 +424,7 @@ export class Playhead {
 
   /** Stop at the current position. */
   hold() {
-    this.#glide = null;
+    this.#glide = this.#way = null;
     this.replaying = false;
     this.rate = 0;
   }

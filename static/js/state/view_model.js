@@ -6,6 +6,8 @@
 /** @import { Playhead } from "./playhead.js" */
 /** @import { Store } from "./store.js" */
 
+import { isCompactLab } from "../page/shell.js";
+import { figureOfNote, notesModel } from "./notes.js";
 import { pickingOf } from "../raft/picking.js";
 import { nameAuthorsIn } from "../raft/lamps.js";
 import { adoptPaceOf } from "../raft/times.js";
@@ -78,6 +80,12 @@ import { speedAfter } from "./pacing.js";
  * @property {ViewModel["askedDiagnosis"]} [askedDiagnosis]
  * @property {(Diagnosis & {drawn: number})|null} [diagnosis] `drawn` is the number of the attempt on the stage
  * @property {import("../generated/frames.js").RunNotes} [notebook]
+ * @property {import("./notes.js").Reading|null} [noteReading]
+ * @property {ViewModel["draft"]} [draft]
+ * @property {ViewModel["givenAnswers"]} [givenAnswers]
+ * @property {boolean} [isMarking]
+ * @property {boolean} [isAuthor] whether the user has changed the title, the notes or the marks on this page
+ * @property {string} [room] the room's ID
  * @property {Goal[]} goals
  * @property {ViewModel["skipped"]} [skipped]
  * @property {ViewModel["opening"]} [opening]
@@ -208,6 +216,13 @@ export const hasQuestion = (vm) =>
 export const isFreePlay = ({ role, lesson, verbs, standing }) => role === "control" && !lesson && !verbs && !standing;
 
 /**
+ * Return whether the user may change the title, the notes and the marks of the run on the screen.
+ * @param {Partial<ViewModel>} vm
+ */
+export const mayAnnotate = ({ role, verbs, standing, otherRun, timing }) =>
+  role === "control" && !verbs && !standing && !otherRun?.isShown && !timing && !isCompactLab();
+
+/**
  * Return whether the run is the user's own work on a lesson, which they can save as a file.
  * @param {Partial<Pick<ViewModel, "lesson"|"role"|"recorded"|"replay"|"inAssignment">>} vm
  */
@@ -275,7 +290,10 @@ export function viewModel(store, playhead, uiState, at_ms) {
   const questions = askedQuestions(uiState);
   const cause = shownCause(uiState, playhead);
   const answer = chosenAnswer(uiState, branch);
-  const figure = cause ?? uiState.needs?.figure ?? null;
+  const noted = notesModel(store, playhead, uiState);
+  const note = cause ? null : noted.note;
+  const figure = cause ?? (note && figureOfNote(note)) ?? uiState.needs?.figure ?? null;
+  const pointed = noted.marks.length > 0 ? [...uiState.needs?.targets ?? [], ...noted.marks] : uiState.needs?.targets;
   // The next step may begin with a question, which must not mark this step's figure.
   const picked = figure ? null : open;
   const layout = layoutOf(uiState, state);
@@ -313,12 +331,14 @@ export function viewModel(store, playhead, uiState, at_ms) {
     dashboard: uiState.needs?.dashboard,
     listsEvents: uiState.needs?.views.includes("events"),
     evidence: uiState.needs?.evidence,
-    targets: cause ? cause.focus : uiState.needs?.targets,
+    ...noted,
+    note,
+    targets: cause?.focus ?? note?.targets ?? pointed,
     subjects: uiState.needs?.subjects,
     hidesValues: uiState.needs?.hidesValues && !uiState.full && !uiState.pinned?.includes("values"),
     rule: uiState.needs?.rule,
     pinned: uiState.pinned,
-    awaitsAnswer: uiState.needs?.awaitsAnswer,
+    awaitsAnswer: noted.noteStop?.isQuestion || uiState.needs?.awaitsAnswer,
     gestures: uiState.needs?.gestures,
     acted: uiState.acted,
     showing: playhead.showing,
@@ -380,7 +400,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     picking: mayAnswer(uiState) ? pickingOf(picked, uiState.pick) : pickingOf(uiState.projector ? picked : null, null),
     pickVotes: uiState.inAssignment?.splits.get(uiState.needs?.pick ?? ""),
     lesson: uiState.lesson,
-    title: uiState.title,
+    title: (!uiState.lesson && noted.exampleTitle) || uiState.title,
     names: uiState.names,
     role: uiState.role,
     recorded: uiState.recorded,

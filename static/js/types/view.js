@@ -160,6 +160,16 @@
  * @property {import("../generated/frames.js").DecisionFigure|null} [decision] the decision that the picture marks
  * @property {import("../generated/frames.js").StepFigure|null} [cause] that figure, if it is a moment of the answer in
  *   the Why tab
+ * @property {string} [exampleTitle] the title that the run's author has given it
+ * @property {readonly import("../generated/frames.js").SentNote[]} [notes] the author's notes on this branch
+ * @property {string[]} [marks] the things that are marked without a note
+ * @property {import("../state/notes.js").NoteStop|null} [noteStop] the note or the question at which the run rests
+ * @property {import("../generated/frames.js").SentNote|null} [note] the note that the picture shows
+ * @property {import("../generated/frames.js").SentNote|null} [draft] the note that is being edited
+ * @property {boolean} [isMarking] whether pressing things marks them, although no note is being edited
+ * @property {Record<string, number>} [givenAnswers] the reader's answers to the notes' questions, by the notes' IDs
+ * @property {boolean} [hasLeftExample] whether the reader has taken over, on a branch that lacks some of the notes
+ * @property {boolean} [hidesLater] whether what happens after `position` would answer a note's question
  * @property {boolean} [hidesValues]
  * @property {string} [rule]
  * @property {string} [lessonStep] the ID of the lesson step on screen
@@ -314,6 +324,12 @@
  *   {type: "select", selection: Selection|null} | {type: "hover", selection: Selection|null} |
  *   {type: "seek", position: number, evidence?: boolean} | {type: "seek_time", time_us: number} | {type: "play"} |
  *   {type: "pause"} | {type: "step", by: 1|-1} | {type: "interesting", by: 1|-1} |
+ *   {type: "go_to_note", by: 1|-1} | {type: "show_note", id: string, isQuestion?: boolean} | {type: "close_note"} |
+ *   {type: "answer_note", id: string, answer: number} | {type: "return_to_example"} | {type: "start_example"} |
+ *   {type: "add_note"} | {type: "edit_note", id: string} | {type: "finish_note"} | {type: "delete_note"} |
+ *   {type: "change_note", change: Partial<import("../generated/frames.js").SentNote>} |
+ *   {type: "toggle_mark", target: string} | {type: "clear_marks"} | {type: "marking", on: boolean} |
+ *   {type: "rename_run", title: string} | {type: "add_to_lecture"} |
  *   {type: "stop", by: 1|-1} | {type: "follow", topic: Topic|null} |
  *   {type: "speed", value: number|"auto"} | {type: "live"} | {type: "branch", branch: string} |
  *   {type: "rename", branch: string, name: string} | {type: "fork", position?: number} | {type: "undo"} |

@@ -36,10 +36,18 @@ const KEYS = /** @type {KeyGroup[]} */ ([
       ["Space", t("play or pause")],
       ["← →", t("back or forward one event")],
       ["⇧← ⇧→", t("previous or next interesting event")],
-      ["PgUp PgDn", t("previous or next change, without idle heartbeats")],
+      ["PgUp PgDn", t("previous or next note, or else change without idle heartbeats")],
       ["Home End", t("start, end")],
       ["− =", t("slower, faster")],
       ["0", t("Auto")],
+    ],
+  },
+  {
+    title: t("Notes and marks"),
+    keys: [
+      ["⇧N", t("add a note to this moment"), "acts"],
+      ["⇧M", t("mark what is selected, as Shift and a click do"), "acts"],
+      ["⇧X", t("clear the marks"), "acts"],
     ],
   },
   {

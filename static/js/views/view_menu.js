@@ -2,6 +2,7 @@
 
 /** @import { Send, Subject, ViewModel } from "../types/view.js" */
 
+import { mayAnnotate } from "../state/view_model.js";
 import { html, icon } from "../page/html.js";
 import { createPopup } from "../page/popup.js";
 import { mayProject } from "../page/projector.js";
@@ -16,7 +17,8 @@ import { areSuggestionsHidden, hideSuggestions } from "./suggestions/suggestions
  * @param {Send} send
  * @returns {Choice[]}
  */
-function choices({ shown, view, full, projector, theme, lesson, recorded, inAssignment }, send) {
+function choices(vm, send) {
+  const { shown, view, full, projector, theme, lesson, recorded, inAssignment, isMarking } = vm;
   const hasTools = !shown || shown.has("tools");
   return [
     {
@@ -45,6 +47,19 @@ function choices({ shown, view, full, projector, theme, lesson, recorded, inAssi
       isOffered: !lesson && !recorded && !inAssignment,
       isOn: !areSuggestionsHidden(),
       does: () => hideSuggestions(!areSuggestionsHidden()),
+    },
+    {
+      says: t("Mark things"),
+      isOffered: hasTools && mayAnnotate(vm),
+      isOn: Boolean(isMarking),
+      key: "Shift+M",
+      does: () => send({ type: "marking", on: !isMarking }),
+    },
+    {
+      says: t("Add a note"),
+      isOffered: hasTools && mayAnnotate(vm) && Boolean(lesson || projector),
+      key: "Shift+N",
+      does: () => send({ type: "add_note" }),
     },
     { says: t("Describe the cluster"), isOffered: true, does: () => send({ type: "describe" }) },
   ];

@@ -1,6 +1,7 @@
 // The list *What happened*, below the logs or in the Why tab. Pressing a line goes to its moment.
 
 /** @import { Send, View, ViewModel } from "../../types/view.js" */
+/** @import { SentNote } from "../../generated/frames.js" */
 /** @import { Line } from "./lines.js" */
 
 import { html, mount, render, repeat } from "../../page/html.js";
@@ -8,7 +9,7 @@ import { isCompactLab, setData } from "../../page/shell.js";
 import { windowIs } from "../../page/window.js";
 import { unbroken } from "../../raft/commands.js";
 import { mayMove } from "../../state/timing.js";
-import { isVoting } from "../../state/view_model.js";
+import { isVoting, mayAnnotate } from "../../state/view_model.js";
 import { runSeconds, timeDecimals } from "../../raft/times.js";
 import { t, tc } from "../../words/translate.js";
 import { countUpTo } from "../fold.js";
@@ -47,6 +48,32 @@ function drawLineButtons(line, vm, send) {
     if (clicks === 0) requestAnimationFrame(() => document.getElementById("to-events")?.focus());
   };
   return [link(t("Why?"), askWhy)];
+}
+
+/**
+ * Draw the line of one of the author's notes.
+ * @param {SentNote} note
+ * @param {ViewModel} vm
+ * @param {Send} send
+ */
+function drawNote(note, vm, send) {
+  const { id, position } = note;
+  const [says, isShown] = [note.says || note.question || note.targets.join(" "), id === vm.note?.id];
+  return html`
+    <li data-kind="note" ?data-later="${position > vm.position}" ?data-pressed="${isShown}">
+      <button type="button" class="event-line" tabindex="-1" @click="${() => send({ type: "show_note", id })}">
+        <span class="num">${t("Note {number}", { number: (vm.notes?.indexOf(note) ?? 0) + 1 })}</span>${" "}
+        <span>${says}</span>
+      </button>
+      ${mayAnnotate(vm) && html`
+        <button type="button" class="${isShown ? "cause-link" : "cause-link on-hover"}"
+          aria-label="${tc("note", "Edit")} ${says}" @click="${() => send({ type: "edit_note", id })}">${tc(
+            "note",
+            "Edit",
+          )}</button>
+      `}
+    </li>
+  `;
 }
 
 /**
@@ -96,7 +123,7 @@ export class EventList {
     const all = isWithheld ? [] : this.#findLines(vm);
     const past = countUpTo(all, vm.position, ({ step }) => step.position);
     // A playing room is a little ahead of the screen.
-    const total = vm.live ? past : all.length;
+    const total = vm.live || vm.hidesLater ? past : all.length;
     const page = Math.floor(past / PAGE);
     const from = Math.max(0, (page - this.#reach) * PAGE);
     const lines = all.slice(from, Math.min(total, (page + this.#reach + 1) * PAGE));
@@ -104,6 +131,11 @@ export class EventList {
       step === this.#pressed?.step && says === this.#pressed.says && step.position === vm.position;
     const [pressed, before] = [lines.find(isPressed), this.#inputs[0]];
     const current = pressed ?? all[past - 1];
+    const [after, next] = [all[from - 1], all[from + lines.length]].map((line) => line?.step.position);
+    const end = vm.hidesLater ? vm.position : next ?? Infinity;
+    const notes = (isWithheld ? [] : vm.notes ?? []).filter(({ position }) =>
+      position > (after ?? -1) && position <= end
+    );
     const isPartial = !isWithheld && !vm.isLoading && vm.steps.length < (vm.steps.at(-1)?.position ?? 0);
     const repeats = lines.map(({ count, elections }) => count + (elections?.last ?? "")).join();
     const inputs = [
@@ -117,23 +149,29 @@ export class EventList {
       isPartial,
       isWithheld,
       vm.role,
+      vm.notes,
+      notes.length,
+      vm.note,
       timeDecimals(),
     ];
     if (inputs.every((input, at) => input === this.#inputs[at])) return;
     this.#inputs = inputs;
     const actions = lines.filter(({ kind, step }) => kind === "action" && step.position <= vm.position);
     this.#lastFault = actions.findLast(({ step }) => FAULTS.includes(step.action?.kind ?? "")) ?? actions.at(-1);
-    const draw = (/** @type {Line} */ line) => this.#line(line, vm, current ?? lines[0], line === pressed);
+    const positionOf = (/** @type {Line|SentNote} */ row) => "step" in row ? row.step.position : row.position;
+    const rows = [...lines, ...notes].sort((one, other) => positionOf(one) - positionOf(other));
+    const draw = (/** @type {Line|SentNote} */ row) =>
+      "step" in row ? this.#line(row, vm, current ?? lines[0], row === pressed) : drawNote(row, vm, this.send);
     const hint = isWithheld ? t("Answer the question first.") : t("Nothing has happened yet.");
     render(
       html`
         <h2>${tc("heading", "What happened")}</h2>
         <div class="event-lines" @scroll="${() => this.#isReading = this.#offsetOfCurrent() !== 0}">
           ${(from > 0 || isPartial) && this.#more(t("Show earlier events"), from === 0)}
-          ${lines.length === 0 ? html`<p class="muted">${hint}</p>` : html`
+          ${rows.length === 0 ? html`<p class="muted">${hint}</p>` : html`
             <ol aria-label="${tc("heading", "What happened")}" @keydown="${moveFocus}">${repeat(
-              lines,
-              (line) => line,
+              rows,
+              (row) => "step" in row ? row : row.id,
               draw,
             )}</ol>
           `}

@@ -39,7 +39,12 @@ const omittedParts = (vm) =>
 export function createFigure(root) {
   /** @type {[StepFigure|null, DecisionFigure|null]} */
   let shown = [null, null];
-  const [panes, fade] = [() => [...document.querySelectorAll(PANES)], () => fadeOthers(...shown)];
+  /** Whether the figure is that of an author's note, which fades nothing. */
+  let isOwn = false;
+  const [panes, fade] = [
+    () => [...document.querySelectorAll(PANES)],
+    () => isOwn ? fadeOthers(null) : fadeOthers(...shown),
+  ];
   const notes = new Notes(root, panes, findTarget, fade);
   // The labels keep to the cluster and the logs, so that the text of Why stays readable.
   const showLabels = createLabels(root, () => panes().filter(({ id }) => id === "stage" || id === "logs"), fade);
@@ -49,7 +54,7 @@ export function createFigure(root) {
       setData(document.body, "omits", omittedParts(vm).join(" ") || null);
       const isSame = figure === shown[0] && decision === shown[1];
       if (isSame || JSON.stringify([figure, decision]) === JSON.stringify(shown)) return;
-      shown = [figure, decision];
+      [shown, isOwn] = [[figure, decision], Boolean(vm.note)];
       setData(document.body, "figure", figure && (figure.notes.length > 0 ? "noted" : "plain"));
       setData(document.body, "decision", decision && "drawn");
       notes.show(figure && figure.notes);

@@ -223,7 +223,8 @@ export class Notes {
       const arrangement = arrangeNote(staysBelow ? () => [] : sizes, targets[i], scene);
       const { box, lines, numbered } = arrangement;
       // A target may still be on its way, and until then the note takes no room. One in a hidden view will not come.
-      const isWaiting = !box && numbered.length === 0 && !staysBelow && !document.body.dataset.missingView;
+      const mayCome = targets[i].length > 0 && !document.body.dataset.missingView;
+      const isWaiting = !box && numbered.length === 0 && !staysBelow && mayCome;
       note.classList.toggle("floats", box !== null || isWaiting);
       note.classList.toggle("waiting", isWaiting);
       note.classList.toggle("numbered", numbered.length > 0 || this.#nodes.length > 1);

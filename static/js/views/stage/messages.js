@@ -104,7 +104,7 @@ const isSelected = ({ id }, { selection }) => selection?.kind === "message" && s
  * @param {ViewModel} vm
  */
 function isLabelled({ id, from, to }, vm) {
-  if (!vm.figure) return true;
+  if (!vm.figure || vm.note) return true;
   const hasNewer = isStepFigure(vm) &&
     vm.state?.messages.some((one) => one.from === from && one.to === to && one.id > id);
   return Boolean(vm.targets?.includes(`${from}>${to}`)) && !hasNewer;
@@ -154,9 +154,13 @@ export class Messages {
       hidesTerms: vm.shown?.has("terms") === false,
     };
     const allWordings = (/** @type {Message} */ message) =>
-      isLabelled(message, vm) ? wordingsOf(message, state, { ...context, isNamed: Boolean(vm.figure) }) : [];
+      isLabelled(message, vm)
+        ? wordingsOf(message, state, { ...context, isNamed: Boolean(vm.figure && !vm.note) })
+        : [];
     // More than one label would fill a ring that has no room for the servers' own.
-    const only = ring.lines < 0 && !vm.figure ? state.messages.find((one) => allWordings(one).length > 0) : null;
+    const only = ring.lines < 0 && (!vm.figure || vm.note)
+      ? state.messages.find((one) => allWordings(one).length > 0)
+      : null;
     const wordings = (/** @type {Message} */ message) => only && only.id !== message.id ? [] : allWordings(message);
     // A question may ask when the acknowledgement is sent, so one that waits for the disk is hidden meanwhile.
     const held = heldMessages(state, ring).filter(({ message }) =>

@@ -170,8 +170,8 @@ class Timeline {
     const alone = vm.branches.length === 1;
     this.#drawing.stretch(reach, edge);
     this.#branches.draw(axis, vm, this.#forks, Math.round(alone ? reach : edge));
-    // A step's figure has nothing of later steps in it.
-    const shown = vm.figure && !vm.cause ? axis.x(vm.time_us) : edge;
+    // A step's figure has nothing of later steps in it, and the outcome of a note's question stays hidden.
+    const shown = vm.hidesLater || (vm.figure && !vm.cause && !vm.note) ? axis.x(vm.time_us) : edge;
     if (vm.figure) this.#drawing.drawFigure(axis, lanes, vm.time_us, this.#textPx);
     this.#drawing.future.update(vm, ahead, shown);
     this.#branches.node.classList.toggle("alone", alone);

@@ -1,5 +1,6 @@
 // The playback controls around the lanes: step, play, speed, clock, branch and live edge.
 
+import { mayAnnotate } from "../../state/view_model.js";
 import { SPEEDS } from "../../input/keys.js";
 import { button, iconButton } from "../../page/buttons.js";
 import { guard, html, icon, mount, render } from "../../page/html.js";
@@ -89,6 +90,14 @@ const runButtons = ({ branches, compare, live, recorded }, send) => [
   }),
 ];
 
+/** @param {Send} send */
+const noteButton = (send) =>
+  button(html`<span>${t("Add a note")}</span>`, () => send({ type: "add_note" }), {
+    look: "ghost add-note",
+    icon: "note",
+    title: t("Add a note to this moment (Shift+N)"),
+  });
+
 /** @param {ViewModel} vm */
 const clock = ({ time_us, layout, position }) =>
   html`
@@ -161,7 +170,8 @@ export function createTransport(send) {
         start,
       );
       const buttons = guard([live, vm.branches.length, !vm.compare, !vm.recorded], () => runButtons(vm, send));
-      render([clock(vm), picker.node, buttons], end);
+      const mayNote = mayAnnotate(vm) && !vm.lesson && !vm.projector;
+      render([guard([mayNote], () => mayNote && noteButton(send)), clock(vm), picker.node, buttons], end);
     },
   };
 }

@@ -1,0 +1,57 @@
+// The marks and the question of a note that is being written.
+
+/** @import { SentNote } from "../generated/frames.js" */
+
+import { t } from "../words/translate.js";
+
+const ENTRIES = /^(S\d):(\d+)(?:\.\.(\d+))?$/;
+
+/**
+ * Add a target to a list, or remove it. Entries that are next to each other become one range.
+ * @param {readonly string[]} targets
+ * @param {string} target
+ */
+export function toggled(targets, target) {
+  const [, server, at] = ENTRIES.exec(target) ?? [];
+  if (!server || target.includes("..")) {
+    return targets.includes(target) ? targets.filter((each) => each !== target) : [...targets, target];
+  }
+  const index = Number(at);
+  const rangeOf = (/** @type {string} */ each) => {
+    const [, owner, first, last = first] = ENTRIES.exec(each) ?? [];
+    return owner === server && Number(first) - 1 <= index && index <= Number(last) + 1 ? [+first, +last] : null;
+  };
+  const near = targets.map(rangeOf).filter((range) => range !== null);
+  const [first, last] = [Math.min(index, ...near.flat()), Math.max(index, ...near.flat())];
+  const wasMarked = near.some(([from, to]) => from <= index && index <= to);
+  const ranges = wasMarked ? [[first, index - 1], [index + 1, last]] : [[first, last]];
+  return [
+    ...targets.filter((each) => !rangeOf(each)),
+    ...ranges.flatMap(([from, to]) => from > to ? [] : `${server}:${from}${from < to ? `..${to}` : ""}`),
+  ];
+}
+
+/**
+ * Return a target in words.
+ * @param {string} target
+ */
+export function describeTarget(target) {
+  const [, id, first, last] = ENTRIES.exec(target) ?? [];
+  if (id) {
+    return last ? t("{id}'s entries {first} to {last}", { id, first, last }) : t("{id}'s entry {first}", { id, first });
+  }
+  const [from, to] = target.split(">");
+  if (to) return t("message from {from} to {to}", { from, to });
+  return /\.(log|snapshot|removed)$/.test(target) ? t("{id}'s log", { id: target.split(".")[0] }) : target;
+}
+
+/**
+ * Return what is missing from a note's question, or "" if it is complete or there is none.
+ * @param {SentNote} note
+ */
+export function questionProblem({ question, answers }) {
+  const given = answers.map((answer) => answer.trim().replaceAll(/\s+/g, " ")).filter(Boolean);
+  if (!question.trim()) return given.length > 0 ? t("Write the question, or remove it.") : "";
+  if (given.length < 2) return t("Give the question at least two answers, or remove it.");
+  return new Set(given).size < given.length ? t("Two answers are the same.") : "";
+}

@@ -1,0 +1,117 @@
+// The form for a note: its text, its marks and its question.
+
+/** @import { SentNote } from "../../generated/frames.js" */
+/** @import { Send, ViewModel } from "../../types/view.js" */
+
+import { NOTE_LIMITS } from "../../generated/frames.js";
+import { button, iconButton } from "../../page/buttons.js";
+import { html, icon, keyed, live } from "../../page/html.js";
+import { describeTarget } from "../../raft/notes.js";
+import { t, tc } from "../../words/translate.js";
+
+/** @typedef {(change: Partial<SentNote>) => void} Change */
+
+/**
+ * Draw marks as buttons that remove them.
+ * @param {readonly string[]} targets
+ * @param {Send} send
+ */
+export const drawMarks = (targets, send) =>
+  targets.map((target) => {
+    const says = describeTarget(target);
+    const options = { look: "sm mark", "aria-label": t("Remove the mark: {says}", { says }) };
+    return button(html`${says}${icon("cross")}`, () => send({ type: "toggle_mark", target }), options);
+  });
+
+/**
+ * @param {string} label
+ * @param {string} value
+ * @param {number} limit
+ * @param {(text: string) => void} take
+ */
+const field = (label, value, limit, take) =>
+  html`
+    <input class="input" aria-label="${label}" placeholder="${label}" maxlength="${limit}" .value="${live(value)}"
+      @input="${(/** @type {{target: HTMLInputElement}} */ { target }) => take(target.value)}">
+  `;
+
+/**
+ * Draw a question's fields. There is always an empty answer to fill in, up to the limit.
+ * @param {SentNote} draft
+ * @param {SentNote|undefined} saved
+ * @param {Change} change
+ */
+function drawQuestion({ question, answers, right, says }, saved, change) {
+  const hasSpare = answers.length >= NOTE_LIMITS.answers || answers.some((answer) => !answer);
+  const shown = hasSpare ? answers : [...answers, ""];
+  const drawAnswer = (/** @type {string} */ answer, /** @type {number} */ at) =>
+    html`
+      <span class="note-answer">
+        ${field(t("Answer {n}", { n: at + 1 }), answer, NOTE_LIMITS.answer, (text) =>
+          change({ answers: shown.with(at, text) }))}
+        ${button(tc("answer", "Right"), () =>
+          change({ right: right === at ? null : at }), {
+          look: "sm",
+          icon: right === at && "check",
+          "aria-label": t("Answer {n} is right", { n: at + 1 }),
+          "aria-pressed": String(right === at),
+          disabled: !answer,
+        })}
+      </span>
+    `;
+  const when = saved?.question && says.trim() && saved.asked_at < saved.position
+    ? t("It's asked {n:event|events} earlier, and the note then shows the outcome.", {
+      n: saved.position - saved.asked_at,
+    })
+    : t("It's asked before the note is shown.");
+  return html`
+    <div class="note-row">
+      ${field(tc("note", "Question"), question, NOTE_LIMITS.text, (text) => change({ question: text }))}
+      ${iconButton("cross", t("Remove the question"), () => change({ question: "", answers: [], right: null }))}
+    </div>
+    <div class="note-row">${shown.map(drawAnswer)}</div>
+    <p class="muted">${when}${" "}${right === null && t("No answer is marked as right, so it's a poll.")}</p>
+  `;
+}
+
+/**
+ * @param {SentNote} draft
+ * @param {ViewModel} vm
+ * @param {Send} send
+ */
+export function drawEditor(draft, { notes }, send) {
+  /** @type {Change} */
+  const change = (fields) => send({ type: "change_note", change: fields });
+  /** @param {Event} event */
+  function finish(event) {
+    event.preventDefault();
+    event.stopPropagation();
+    send({ type: "finish_note" });
+  }
+  /** @param {{currentTarget: HTMLElement}} event */
+  function addQuestion({ currentTarget }) {
+    const form = currentTarget.closest("form");
+    change({ answers: ["", ""] });
+    requestAnimationFrame(() => form?.querySelectorAll("input")[1]?.focus());
+  }
+  const onKey = (/** @type {KeyboardEvent} */ event) => event.key === "Escape" && !event.isComposing && finish(event);
+  const hasQuestion = draft.answers.length > 0;
+  return keyed(
+    draft.id,
+    html`
+      <form class="note-editor" aria-label="${tc("note", "Note")}" @submit="${finish}" @keydown="${onKey}">
+        <div class="note-row">
+          ${field(t("What should the reader notice?"), draft.says, NOTE_LIMITS.text, (says) => change({ says }))}
+          ${button(tc("note", "Done"), null, { look: "primary", type: "submit" })}
+        </div>
+        ${hasQuestion && drawQuestion(draft, notes?.find(({ id }) => id === draft.id), change)}
+        <div class="note-row">
+          ${drawMarks(draft.targets, send)}
+          <span class="muted note-hint">${t("Press entries, servers, messages or the client to mark them.")}</span>
+          ${!hasQuestion && button(t("Add a question"), addQuestion, { look: "sm", icon: "plus" })}
+          ${button(tc("note", "Delete"), () => send({ type: "delete_note" }), { look: "sm ghost" })}
+        </div>
+      </form>
+    `,
+  );
+}

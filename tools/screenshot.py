@@ -174,6 +174,17 @@ def service_log(site: Site, path: Path) -> None:
     page.get_by_role("region", name="All lines").screenshot(path=path)
 
 
+def example(site: Site, path: Path) -> None:
+    """Show the second note of the home page's example."""
+    page = site.new_user(width=1180, height=660)
+    page.goto("/lab?example")
+    for name in ("Next note", "No"):
+        page.get_by_role("button", name=name, exact=True).click()
+    page.locator(".figure-note", has_text="Term 3").wait_for()
+    page.wait_for_timeout(ANIMATION_MS)
+    page.screenshot(path=path)
+
+
 def starting_logs(site: Site, path: Path) -> None:
     """Show how the logs of Figure 8 can arise."""
     page = site.new_user(width=1180, height=660)
@@ -373,6 +384,7 @@ SCREENSHOTS: Final[Mapping[str, Callable[[Site, Path], None]]] = {
     "figure": figure,
     "space-time": space_time,
     "service-log": service_log,
+    "example": example,
     "starting-logs": starting_logs,
     "practice": practice,
     "own-raft": own_raft,

@@ -94,6 +94,12 @@ async function loadWatchedSeat() {
   return wanted ? await (await import("../teaching/lectures/watching.js")).seatToWatch(wanted) : null;
 }
 
+/** Return the request for the home page's example, if the URL asks for it. */
+async function loadFirstExample() {
+  if (!new URLSearchParams(location.search).has("example")) return;
+  return { script: (await import("../lab/first_example.js")).firstExample() };
+}
+
 /** Open the room and the panel for a chapter's figure, if the URL names one. */
 async function loadFigure() {
   const fields = new URLSearchParams(location.search);
@@ -168,7 +174,7 @@ async function start() {
     const figure = attending ? null : await loadFigure();
     const watched = await loadWatchedSeat();
     /** @type {Seat} */
-    const seat = attending?.seat ?? figure?.seat ?? watched ?? await takeSeat();
+    const seat = attending?.seat ?? figure?.seat ?? watched ?? await takeSeat(await loadFirstExample());
     const demonstration = figure?.panel ?? await loadDemonstration(seat);
     const startLogs = demonstration || attending
       ? null

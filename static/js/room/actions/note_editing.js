@@ -89,7 +89,7 @@ export function addNote(lab) {
     branch,
     position,
     asked_at: position,
-    says: headline.slice(0, NOTE_LIMITS.text),
+    says: headline.slice(0, NOTE_LIMITS.text).toWellFormed(),
     targets: targets.slice(0, NOTE_LIMITS.targets),
     question: "",
     answers: [],

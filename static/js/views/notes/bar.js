@@ -66,7 +66,7 @@ function drawTools({ notes = [], marks = [], noteStop: stop, isMarking, lesson }
   return [
     isMarking && drawMarks(marks, send),
     isMarking && html`<span class="muted">${t("Press entries, servers, messages or the client to mark them.")}</span>`,
-    marks.length > 0 && tool(t("Clear the marks"), { type: "clear_marks" }, { title: "Shift+X" }),
+    marks.length > 0 && tool(t("Clear the marks"), { type: "clear_marks" }, { title: t("Shift+X") }),
     isMarking && tool(tc("note", "Done"), { type: "marking", on: false }, { look: "sm" }),
     !isMarking && stop && tool(tc("note", "Edit"), { type: "edit_note", id: stop.note.id }),
     !isMarking && notes.length > 0 && !lesson && !staticSite() && !document.body.dataset.inEditor &&

@@ -32,7 +32,8 @@ export const drawMarks = (targets, send) =>
 const field = (label, value, limit, take) =>
   html`
     <input class="input" aria-label="${label}" placeholder="${label}" maxlength="${limit}" .value="${live(value)}"
-      @input="${(/** @type {{target: HTMLInputElement}} */ { target }) => take(target.value)}">
+      @input="${(/** @type {{target: HTMLInputElement}} */ { target }) =>
+        take(target.value.replaceAll(/\p{Cc}/gu, " "))}">
   `;
 
 /**

@@ -1,0 +1,25 @@
+import assert from "node:assert/strict";
+import { questionProblem, toggled } from "../../static/js/raft/notes.js";
+import { stopAt } from "../../static/js/state/notes.js";
+
+Deno.test("marked entries join into ranges, and a range splits where a mark is removed", () => {
+  let marks = ["S1:2", "S2:3", "S1"];
+  for (const target of ["S1:4", "S1:3", "S1:6", "S1"]) marks = toggled(marks, target);
+  assert.deepEqual(marks, ["S2:3", "S1:2..4", "S1:6"]);
+  assert.deepEqual(toggled(marks, "S1:3"), ["S2:3", "S1:6", "S1:2", "S1:4"]);
+  assert.deepEqual(toggled(marks, "S1:2..4"), ["S2:3", "S1:6"]);
+});
+
+Deno.test("a question needs its text and two different answers", () => {
+  const isComplete = (question, ...answers) => questionProblem({ question, answers }) === "";
+  assert.ok(isComplete("", "", "") && isComplete("Who?", "S1", "", "S2"));
+  assert.ok(!isComplete("Who?", "S1", " ") && !isComplete("", "S1", "S2") && !isComplete("Who?", "a b", " a  b"));
+});
+
+Deno.test("a question is asked only if the reader has gone to it", () => {
+  const notes = [{ id: "a", position: 2, asked_at: 2 }, { id: "b", position: 5, asked_at: 2, question: "Who?" }];
+  assert.equal(stopAt(notes, null, 2).note.id, "a");
+  assert.equal(stopAt(notes, { id: "b", isQuestion: true, position: 2 }, 2).note.id, "b");
+  assert.equal(stopAt(notes, { id: "", position: 2 }, 2), null);
+  assert.equal(stopAt(notes, { id: "", position: 2 }, 5).note.id, "b");
+});

@@ -142,6 +142,7 @@ class Welcome(ServerFrame):
     edition: int = EDITION
     newest_edition: int = EDITION
     is_played: bool = False
+    has_notes: bool = False
     failed_test: FailedTest | None = OPTIONAL
 
 

@@ -239,6 +239,7 @@ class Room:
             kept=self.generations.kept(life),
             edition=self.edition,
             is_played=self.processes is not None,
+            has_notes=bool(self.session.notebook.on(self.branch)),
             failed_test=self.failed_test,
         )
 

@@ -148,6 +148,7 @@
  * @property {number} edition
  * @property {number} newest_edition
  * @property {boolean} is_played
+ * @property {boolean} has_notes
  * @property {FailedTest|null} [failed_test]
  */
 

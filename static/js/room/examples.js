@@ -42,7 +42,7 @@ export async function openExample(example) {
   );
   const seat = answer?.ok ? { room, key } : await openRoom({ script, edition });
   if (seat.room !== room && storeExample({ ...example, ...seat })) forgetExample(example);
-  forgetInTab(`example ${seat.room}`);
+  forgetInTab(`seen ${seat.room}`);
   enter(seat);
 }
 

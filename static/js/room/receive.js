@@ -3,7 +3,7 @@
 /** @import { ServerFrame } from "../generated/frames.js" */
 /** @import { Lab } from "./lab.js" */
 
-import { receiveNotes } from "./actions/notes.js";
+import { opensExample, receiveNotes } from "./actions/notes.js";
 import { forgetActsFrom, isBeginner } from "./actions/lesson.js";
 import { continueIntervention, reportFailure, showAnswer, UNDO } from "./actions/interventions.js";
 import { adoptPace } from "./actions/playback.js";
@@ -46,7 +46,6 @@ function welcome(lab, frame) {
   setPhrases({ ...frame.phrases, ...frame.sentences }, globalThis.document?.documentElement.lang);
   store.setBranches(frame.branches);
   uiState.life = frame.life;
-  uiState.room = frame.room;
   uiState.ending = null;
   uiState.opensStep = null;
   uiState.role = frame.role;
@@ -66,7 +65,8 @@ function welcome(lab, frame) {
   playhead.switchTo(frame.branch);
   lab.joined = last;
   if (back) return;
-  const begins = frame.failed_test?.branch === frame.branch ? frame.failed_test.position : lab.source.begins;
+  const requested = opensExample(lab, frame) ? 0 : lab.source.begins;
+  const begins = frame.failed_test?.branch === frame.branch ? frame.failed_test.position : requested;
   if (begins === null || begins >= last) return;
   lab.requestedPosition = begins;
   ask(lab, { type: "seek", branch: frame.branch, position: begins });

@@ -27,8 +27,8 @@ const FAR_BEHIND = 3;
 /** Pauses before and after a replayed segment. */
 const LEAD_IN_US = 600_000;
 const LEAD_OUT_US = 1_200_000;
-/** The pause after an action on the way to a position, and the limit of all those pauses together. */
-const [ACTION_US, ALL_ACTIONS_US] = [600_000, 4_000_000];
+/** The pause after an instant step on the way to a position, and the limit of all those pauses together. */
+const [INSTANT_US, ALL_INSTANTS_US] = [600_000, 4_000_000];
 
 /**
  * The queries that the playhead makes on the history.
@@ -244,15 +244,15 @@ export class Playhead {
   }
 
   /**
-   * Replay up to a position. Actions take no simulated time, so the replay pauses after each.
+   * Replay up to a position. It pauses at the steps that take no simulated time, because they would not be seen.
    * @param {number} position
-   * @param {number[]} actions their positions
+   * @param {number[]} instants their positions
    */
-  playTo(position, actions) {
+  playTo(position, instants) {
     this.seek(this.target, { past: true });
-    const positions = [...actions.filter((each) => this.position < each && each < position), position];
+    const positions = [...instants.filter((each) => this.position < each && each < position), position];
     this.replay();
-    this.#way = { positions, pause_us: Math.min(ACTION_US, ALL_ACTIONS_US / positions.length), waits_us: 0 };
+    this.#way = { positions, pause_us: Math.min(INSTANT_US, ALL_INSTANTS_US / positions.length), waits_us: 0 };
   }
 
   /**

@@ -1,6 +1,6 @@
 // Actions of an example's reader: going from note to note, and returning from a branch of their own.
 
-/** @import { RunNotes } from "../../generated/frames.js" */
+/** @import { RunNotes, Welcome } from "../../generated/frames.js" */
 /** @import { NoteStop } from "../../state/notes.js" */
 /** @import { Lab } from "../lab.js" */
 
@@ -56,10 +56,12 @@ export function goToNote(lab, by) {
     : stops.findLast(({ position }) => position < target);
   if (!stop) return false;
   remember(lab, stop);
-  const actions = store.stepsOf(branch).flatMap(({ action, position }) => action ? position : []);
+  const instants = store.stepsOf(branch).flatMap(({ action, stop, position, time_us }, at, steps) =>
+    action || (stop && time_us === steps[at + 1]?.time_us) ? position : []
+  );
   const isLoaded = store.stateAt(branch, target + 1) && store.stateAt(branch, stop.position);
   lab.resumeAtEdge = false;
-  if (stop.position > target && isLoaded && !uiState.calm) playhead.playTo(stop.position, actions);
+  if (stop.position > target && isLoaded && !uiState.calm) playhead.playTo(stop.position, instants);
   else seek(lab, stop.position);
   return true;
 }
@@ -99,18 +101,26 @@ export function closeNote(lab) {
 }
 
 /**
- * Take the room's notes. An example that this tab has not shown before starts at its beginning.
+ * Return whether a room that has just been opened starts at its beginning: an example that this tab has not shown yet.
+ * @param {Lab} lab
+ * @param {Welcome} welcome
+ */
+export function opensExample({ uiState, source }, { room, has_notes, lesson }) {
+  const isNew = !readFromTab(`seen ${room}`);
+  // An author who reloads the page continues at the end.
+  if (!lesson) saveInTab(`seen ${room}`, true);
+  return uiState.startsExample = isNew && has_notes && !lesson && !uiState.inAssignment && !source.begins;
+}
+
+/**
  * @param {Lab} lab
  * @param {RunNotes} frame
  */
 export function receiveNotes(lab, frame) {
-  const { uiState, source } = lab;
-  const [isFirst, seen] = [!uiState.notebook, `example ${uiState.room}`];
-  uiState.notebook = frame;
-  const isNew = isFirst && !uiState.isAuthor && (uiState.recorded || !readFromTab(seen));
-  saveInTab(seen, true);
-  if (!isNew || uiState.lesson || uiState.inAssignment || shownNotes(lab).length === 0) return;
-  if (source.begins) return;
+  const { uiState } = lab;
+  const starts = uiState.startsExample;
+  Object.assign(uiState, { notebook: frame, startsExample: false });
+  if (!starts) return;
   startExample(lab);
   lab.speak(t("This example has {n:note|notes}. Page Down goes to the next one.", { n: shownNotes(lab).length }));
 }

@@ -118,7 +118,7 @@ class Welcome(ServerFrame):
     A room gets a new `life` when it is loaded again from the disk. A browser that returns from an earlier life finds in
     `kept` the last position of each branch that is still valid; null means all of them. A run that an earlier version
     saved keeps its `edition` of the rules; new runs have the `newest_edition`. `is_played`: the servers are a student's
-    program, so there is no trace to save.
+    program, so there is no trace to save. `has_notes`: the active branch has notes, which a later frame brings.
     """
 
     type: Literal["welcome"] = "welcome"

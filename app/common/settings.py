@@ -29,7 +29,7 @@ _ADDRESS: Final = re.compile(r"(?:[A-Za-z0-9._-]+|\[[0-9A-Fa-f:]+\])(?::[0-9]{1,
 _PASSWORD: Final = re.compile(r"(://[^:/@]*:).*(?=@)|(password\s*=\s*)(?:'[^']*'|[^\s&]*)")
 _CONTACT: Final = re.compile(r"(?:mailto:|https://|tel:)[!-~]+")
 _HEADER: Final = re.compile(r"[A-Za-z0-9_-]+")
-_ORIGIN: Final = re.compile(r"https?://(?:\*\.)?[a-z0-9-]+(?:\.[a-z0-9-]+)*(?::[0-9]{1,5})?")
+ORIGIN: Final = re.compile(r"https?://(?:\*\.)?[a-z0-9-]+(?:\.[a-z0-9-]+)*(?::[0-9]{1,5})?")
 
 
 def default_data_dir(environment: Mapping[str, str] = os.environ) -> Path:
@@ -216,7 +216,7 @@ class Settings(BaseModel):
     @classmethod
     def _plain_origins(cls, value: tuple[str, ...]) -> tuple[str, ...]:
         origins = tuple(each.lower().removesuffix("/") for each in value)
-        if not all(map(_ORIGIN.fullmatch, origins)):
+        if not all(map(ORIGIN.fullmatch, origins)):
             raise ValueError(
                 "expected origins without a path, such as https://course.example or https://*.school.example"
             )

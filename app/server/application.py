@@ -72,6 +72,7 @@ from app.teaching.routes.browser_session import session_router
 from app.teaching.routes.course_pages import course_pages_router
 from app.teaching.routes.courses import ROUTERS as COURSE_ROUTERS
 from app.teaching.routes.dates_socket import dates_socket_router
+from app.teaching.routes.embed_sites import embed_sites_router
 from app.teaching.routes.homework import instructor, student
 from app.teaching.routes.homework.pages import homework_pages_router
 from app.teaching.routes.homework.problems import homework_problems_router
@@ -262,6 +263,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
         yield authoring_router(context)
     yield own_raft_router(context)
     yield session_router(context)
+    yield embed_sites_router(context)
     for router in (*join.ROUTERS, *control.ROUTERS, *exports.ROUTERS, lecture_socket_router):
         yield router(context, context.lectures)
     for each in (*student.ROUTERS, *instructor.ROUTERS, *COURSE_ROUTERS, *LTI_ROUTERS):

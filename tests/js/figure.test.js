@@ -1,8 +1,8 @@
 // The address and the HTML of an embedded figure.
 
 import assert from "node:assert/strict";
-import { figureFragment, parseFigure, snippetOf } from "../../static/js/room/figure.js";
-import { decodeShareLink } from "../../static/js/room/share.js";
+import { figureFields, parseFigure, snippetOf } from "../../static/js/room/figure.js";
+import { decodeShareLink, fragmentOf } from "../../static/js/room/share.js";
 
 Deno.test("a fragment keeps the run and what to show", async () => {
   const figure = {
@@ -14,7 +14,7 @@ Deno.test("a fragment keeps the run and what to show", async () => {
     targets: ["S1:4..7"],
     subjects: ["disk"],
   };
-  const fragment = await figureFragment("cluster S1\n", 2, figure);
+  const fragment = `${await fragmentOf("cluster S1\n", 2, figure.from)}&${figureFields(figure)}`;
   assert.deepEqual(parseFigure(fragment), figure);
   assert.deepEqual(await decodeShareLink(fragment), { script: "cluster S1\n", edition: 2, at: 3 });
 });

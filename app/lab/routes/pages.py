@@ -18,6 +18,7 @@ from app.common.templates import TranslatedTexts
 from app.common.texts import Errors, Legal, Pages, Parts
 from app.common.wire.validation import problem_of
 from app.lab.context import LabContext
+from app.lab.saving.embed_sites import EmbedSites
 from app.learning.handbook.chapters import load_chapters
 from app.learning.lessons.document import catalogue_document
 from app.learning.lessons.model import Catalogue
@@ -101,13 +102,14 @@ def pages_router(context: LabContext) -> APIRouter:
     @router.get("/embed")
     async def embed(request: Request) -> HTMLResponse:
         """Render a figure for another site. Its JavaScript creates a room from the run in the URL fragment."""
-        return render_framed(request, "lab/embed.html", _figure_framers(context))
+        named = EmbedSites(context.journal).select(request.query_params.getlist("site"))
+        return render_framed(request, "lab/embed.html", (*_figure_framers(context), *named))
 
     return router
 
 
 def _figure_framers(context: LabContext) -> tuple[str, ...]:
-    """Return the origins that may frame a figure. Learning platforms may frame every page."""
+    """Return the origins that may frame every figure. Learning platforms may frame every page."""
     return tuple(dict.fromkeys((*context.settings.embed_origins, *context.trusted_framers)))
 
 

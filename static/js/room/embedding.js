@@ -1,14 +1,16 @@
 // The Embed dialog, which gives the HTML of a live figure for another site.
 
-import { at, staticSite } from "../page/base.js";
+import { at } from "../page/base.js";
 import { button, iconButton, linkButton } from "../page/buttons.js";
 import { showDialog } from "../page/dialog.js";
-import { html, icon, render } from "../page/html.js";
+import { html, render } from "../page/html.js";
 import { fetchSheet } from "../page/load_stylesheet.js";
+import { notesOn } from "../state/notes.js";
 import { shownRun } from "../state/other_run.js";
-import { enumeration } from "../words/punctuation.js";
 import { t, tc } from "../words/translate.js";
-import { figureFragment, snippetOf } from "./figure.js";
+import { loadSites } from "./embed_sites.js";
+import { figureFields, MAX_TITLE_LENGTH, snippetOf } from "./figure.js";
+import { fragmentOf } from "./share.js";
 
 /**
  * @import { Lab } from "./lab.js"
@@ -24,8 +26,10 @@ import { figureFragment, snippetOf } from "./figure.js";
  * @returns {Choice[]}
  */
 function listChoices(lab) {
-  const { lesson, needs, began, title, pace } = lab.uiState;
+  const { lesson, needs, began, notebook, pace } = lab.uiState;
   const { position, last: end, preview } = shownRun(lab);
+  const title = notebook?.title || lab.uiState.title;
+  const isExample = !preview && notebook && notesOn(lab.store, notebook, lab.playhead.branch).length > 0;
   const run = {
     title,
     from: 0,
@@ -35,7 +39,7 @@ function listChoices(lab) {
     targets: [],
   };
   /** @type {Choice[]} */
-  const choices = [{ label: t("The whole run"), figure: run }];
+  const choices = [{ label: isExample ? t("The whole example") : t("The whole run"), figure: run }];
   if (position > 0) {
     choices.push({
       label: t("The run from event {position}", { position }),
@@ -55,25 +59,8 @@ function listChoices(lab) {
     targets,
     subjects,
   };
-  return [{ label: t("This step: {title}", { title: figure.title }), figure }, ...choices];
-}
-
-/** Say which sites may show the figure. */
-function drawSites() {
-  if (staticSite()) return html`<p class="muted">${t("Any site can embed it.")}</p>`;
-  const sites = document.body.dataset.embedOrigins?.split(" ").filter(Boolean) ?? [];
-  if (sites.length > 0) {
-    return html`<p class="muted">${t("These sites can embed it: {sites}", { sites: enumeration(sites) })}</p>`;
-  }
-  const warning = t(
-    "No site may show the figure yet, so browsers will refuse to load it. Ask the server's operator to add your site, for example:",
-  );
-  return html`
-    <p class="embed-warning" role="note">
-      ${icon("alert")}
-      <span>${warning}${" "}<code>${"orbital-raft serve --embed-origins SITE"}</code></span>
-    </p>
-  `;
+  const step = { label: t("This step: {title}", { title: figure.title }), figure };
+  return isExample ? [...choices, step] : [step, ...choices];
 }
 
 /**
@@ -82,18 +69,28 @@ function drawSites() {
  */
 export async function showEmbedDialog(lab, script) {
   const choices = listChoices(lab);
-  const urls = await Promise.all(
-    choices.map(async ({ figure }) =>
-      location.origin + at("/embed") + await figureFragment(script, lab.uiState.edition.own, figure)
-    ),
-  );
+  const { own: edition } = lab.uiState.edition;
+  const links = await Promise.all(choices.map(({ figure }) => fragmentOf(script, edition, figure.from)));
+  const redraw = () => render(content(), dialog);
+  const sites = await loadSites(redraw);
   if (!document.querySelector("link[href$='/embed_dialog.css']")) await fetchSheet("embed_dialog");
   const introduction = t(
     "Paste this HTML into a course page or slides. Each reader gets their own cluster. The figure contains only the run, with nothing about you or a class.",
   );
   const selectAll = (/** @type {{target: HTMLTextAreaElement}} */ { target }) => target.select();
   let chosen = 0;
-  const snippet = () => snippetOf(urls[chosen], choices[chosen].figure.title);
+  /** @type {string|null} null until the user edits it */
+  let caption = null;
+  const figure = () => ({ ...choices[chosen].figure, title: caption ?? choices[chosen].figure.title });
+  const url = () => `${location.origin}${at("/embed")}${sites.query()}${links[chosen]}&${figureFields(figure())}`;
+  // A frame needs a title for screen readers.
+  const snippet = () => snippetOf(url(), figure().title || "Orbital Raft");
+
+  /** @param {{target: HTMLInputElement}} event */
+  function editCaption({ target }) {
+    caption = target.value;
+    redraw();
+  }
 
   async function copy() {
     try {
@@ -113,7 +110,7 @@ export async function showEmbedDialog(lab, script) {
   function option({ label }, index) {
     const choose = () => {
       chosen = index;
-      render(content(), dialog);
+      redraw();
     };
     return html`<label><input type="radio" name="embed" .checked="${
       index === chosen
@@ -121,7 +118,7 @@ export async function showEmbedDialog(lab, script) {
   }
 
   function content(status = "") {
-    const { from, to } = choices[chosen].figure;
+    const { title, from, to } = figure();
     const note = to > from
       ? t("It replays {count:event|events}, and then the reader can continue.", { count: to - from })
       : t("It starts here, with nothing to replay. To include more, play the run before you embed it.");
@@ -131,17 +128,19 @@ export async function showEmbedDialog(lab, script) {
         ${iconButton("cross", tc("embed", "Close"), () => dialog.close())}
       </header>
       <p>${introduction}</p>
-      ${drawSites()}
+      <label>${t("Caption")}<input class="input" maxlength="${MAX_TITLE_LENGTH}" .value="${title}"
+        @input="${editCaption}"></label>
       <fieldset>
         <legend>${t("What it shows")}</legend>
         ${choices.map(option)}
         <p class="muted">${note}</p>
       </fieldset>
+      ${sites.draw()}
       <textarea class="input mono" readonly rows="5" aria-label="${t("The figure's HTML")}" .value="${snippet()}"
         @focus="${selectAll}"></textarea>
       <footer>
         ${button(t("Copy the HTML"), copy, { look: "primary", icon: "copy" })}
-        ${linkButton(tc("embed", "Preview"), urls[chosen], { target: "_blank", rel: "noopener" })}
+        ${linkButton(tc("embed", "Preview"), url(), { target: "_blank", rel: "noopener" })}
         <span class="muted" role="status">${status}</span>
       </footer>
     `;

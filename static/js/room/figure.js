@@ -1,7 +1,5 @@
 // The address and the HTML of an embedded figure. The address is a share link with the fields that say what to show.
 
-import { fragmentOf } from "./share.js";
-
 /**
  * @typedef {object} Figure
  * @property {string} title
@@ -15,15 +13,13 @@ import { fragmentOf } from "./share.js";
 
 const WIDTH = 800;
 const HEIGHT = 450;
-const MAX_TITLE_LENGTH = 200;
+export const MAX_TITLE_LENGTH = 200;
 
 /**
- * Return the URL fragment of a figure.
- * @param {string} script
- * @param {number} edition
+ * Return the fields that follow the share link in a figure's URL fragment. The link has the first position.
  * @param {Figure} figure
  */
-export async function figureFragment(script, edition, { title, from, to, speed, views, targets, subjects = [] }) {
+export function figureFields({ title, to, speed, views, targets, subjects = [] }) {
   const fields = Object.entries({
     to: String(to),
     speed: String(speed),
@@ -32,7 +28,7 @@ export async function figureFragment(script, edition, { title, from, to, speed, 
     subjects: subjects.join(" "),
     title,
   });
-  return `${await fragmentOf(script, edition, from)}&${new URLSearchParams(fields.filter(([, value]) => value))}`;
+  return new URLSearchParams(fields.filter(([, value]) => value));
 }
 
 /**

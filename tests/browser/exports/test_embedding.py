@@ -32,12 +32,28 @@ def open_dialog(page):
     return page.locator(".embed-dialog")
 
 
-def test_dialog_says_when_no_site_is_listed(server, page):
+def test_an_instructor_allows_and_removes_their_site_in_the_dialog(server, page, site, tmp_path):
     page.goto(server.url + LESSON)
     expect(page.locator(".lesson .narr").first).to_be_visible()
     dialog = open_dialog(page)
     expect(dialog).to_contain_text("No site may show the figure yet")
     expect(dialog.get_by_label("This step")).to_be_checked()
+    dialog.get_by_label("Instructor key").fill(server.instructor_key)
+    page.keyboard.press("Enter")
+    dialog.get_by_label("Your site's address").fill(f"{site}/notes/week-3.html?print#raft")
+    page.keyboard.press("Enter")
+    expect(dialog.get_by_role("checkbox", name=site)).to_be_checked()
+    dialog.get_by_label("Caption").fill('Why "S2" <refuses>')
+    (tmp_path / "site" / "index.html").write_text(dialog.locator("textarea").input_value())
+
+    reader = page.context.browser.new_page()
+    with closing(reader):
+        reader.goto(site)
+        expect(reader.frame_locator("iframe").get_by_role("heading", name='Why "S2" <refuses>')).to_be_visible()
+        dialog.get_by_role("button", name="Remove").click()
+        expect(dialog).to_contain_text("No site may show the figure yet")
+        with reader.expect_console_message(lambda message: "frame-ancestors" in message.text):
+            reader.reload()
 
 
 @pytest.mark.smoke("embed")

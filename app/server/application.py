@@ -78,6 +78,7 @@ from app.teaching.routes.homework.pages import homework_pages_router
 from app.teaching.routes.homework.problems import homework_problems_router
 from app.teaching.routes.lectures import control, exports, join
 from app.teaching.routes.lectures.pages import lecture_pages_router
+from app.teaching.routes.lectures.review import review_router
 from app.teaching.routes.lectures.socket import lecture_socket_router
 from app.teaching.routes.lti import ROUTERS as LTI_ROUTERS
 from app.teaching.routes.scenario_access import ScenarioAccess
@@ -264,7 +265,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield own_raft_router(context)
     yield session_router(context)
     yield embed_sites_router(context)
-    for router in (*join.ROUTERS, *control.ROUTERS, *exports.ROUTERS, lecture_socket_router):
+    for router in (*join.ROUTERS, *control.ROUTERS, *exports.ROUTERS, lecture_socket_router, review_router):
         yield router(context, context.lectures)
     for each in (*student.ROUTERS, *instructor.ROUTERS, *COURSE_ROUTERS, *LTI_ROUTERS):
         yield each(context)

@@ -203,6 +203,8 @@ ROUTES = {
     f"POST {K}/members/{{}}/remove": (STAFF,),
     f"POST {K}/members/{{}}/forget": (OWNERS,),
     f"POST {K}/end": (STAFF,),
+    "GET /classes/{}/review": (MEMBERS,),
+    f"POST {K}/review/rooms": (MEMBERS, {"round": 0, "run": 0}),
     f"POST {K}/forget": (MEMBERS,),
     f"DELETE {K}": (OWNERS,),
     f"POST {H}/members/{{}}/forget": (OWNERS,),

@@ -160,6 +160,7 @@ const WAYS = {
   take: () => {},
   thaw: () => {},
   dashboard: () => {},
+  review: () => {},
 };
 
 Deno.test("changes replace old values and keep the identity of unchanged ones", () => {

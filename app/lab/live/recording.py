@@ -26,7 +26,7 @@ def script_of(session: Session, branch: Branch) -> str:
 
 async def script_in_slices(session: Session, branch: Branch, give_way: GiveWay) -> str:
     """Return a branch's script as it is now, without blocking the event loop."""
-    return await _join(_script_parts(session, branch), give_way)
+    return await join_in_slices(_script_parts(session, branch), give_way)
 
 
 def _script_parts(session: Session, branch: Branch) -> Iterator[str]:
@@ -48,10 +48,11 @@ async def trace_in_slices(
     cache: SliceDigests | None = None,
 ) -> str:
     """Return a branch's trace as it is now, without blocking the event loop."""
-    return await _join(trace_parts(session, branch, header, extras, cache=cache), give_way)
+    return await join_in_slices(trace_parts(session, branch, header, extras, cache=cache), give_way)
 
 
-async def _join(parts: Iterator[str], give_way: GiveWay) -> str:
+async def join_in_slices(parts: Iterator[str], give_way: GiveWay) -> str:
+    """Join the parts of a text, without blocking the event loop while they are computed."""
     found, began = [], monotonic()
     for part in parts:
         found.append(part)

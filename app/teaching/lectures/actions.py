@@ -135,7 +135,7 @@ async def reveal(session: LectureSession, question: str, revealed: bool) -> Spli
             session.close(poll)
         await session.log.write(PollRevealed(question=question, revealed=revealed))
     session.subscribers.mark_all_changed()
-    return documents.split(snapshot_of(session), poll)
+    return documents.split(session.state, poll)
 
 
 async def raise_hand(session: LectureSession, member: Member, up: bool) -> None:

@@ -283,12 +283,13 @@ def missed_by(poll: Poll, member: Member) -> Missed:
 
 def splits(snapshot: LectureSnapshot, presents: bool) -> dict[str, Split]:
     """Return the results by question: all of them for presenters, and the revealed ones for other members."""
-    return {poll.id: split(snapshot, poll) for poll in snapshot.round.question_polls if presents or poll.revealed}
+    state = snapshot.live.state
+    return {poll.id: split(state, poll) for poll in snapshot.round.question_polls if presents or poll.revealed}
 
 
-def split(snapshot: LectureSnapshot, poll: Poll) -> Split:
+def split(state: LectureState, poll: Poll) -> Split:
     """Count the answers to a question: each option, then other answers by frequency, then skips."""
-    students = snapshot.live.state.students
+    students = state.students
     known = {member.id for member in students}
     votes = [vote for voter, vote in poll.round_votes.items() if voter in known]
     first_votes = [vote for voter, vote in (poll.first_votes or {}).items() if voter in known]

@@ -40,6 +40,12 @@ class RoundStarted(TimedRecord, kind="moved"):
     revision: str = ""
 
 
+class StepPresented(TimedRecord, kind="presented"):
+    """The class has seen a step of the current scenario for the first time."""
+
+    step: str
+
+
 class LectureSwitched(SettingsRecord, kind="switched"):
     """The presenter has changed some switches."""
 
@@ -222,6 +228,7 @@ LectureRecord = (
     SessionRecord
     | LectureOpened
     | RoundStarted
+    | StepPresented
     | LectureSwitched
     | ControlHanded
     | LectureEnded

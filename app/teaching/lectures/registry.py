@@ -16,6 +16,7 @@ from app.common.wire.lectures import LectureOver, Role
 from app.lab.live.room import Room
 from app.lab.live.rooms import Rooms
 from app.storage import Journal
+from app.teaching.auth.codes import read_code
 from app.teaching.auth.instructor_key import Instructor
 from app.teaching.auth.tokens import Capability, seal, unseal
 from app.teaching.grading.weights import LECTURE_WEIGHTS
@@ -104,6 +105,11 @@ class LectureRegistry(Registry[LectureSession]):
         await actions.move(session, room)
         self._sessions[session.state.id] = session
         return joined
+
+    def find_ended(self, typed: str) -> LectureSession | None:
+        """Return the lecture that had this join code, if it has ended."""
+        code = read_code(typed)
+        return next((each for each in self.sessions if each.state.ended and each.state.code == code), None)
 
     async def forget(self, session: LectureSession) -> None:
         """Delete a lecture. Raises RequestError if the journal cannot be written."""

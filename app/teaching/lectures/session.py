@@ -31,7 +31,15 @@ from app.teaching.lectures.answers import shown_answers, shown_outcomes
 from app.teaching.lectures.designs import judge_repairs, open_poll
 from app.teaching.lectures.live_lecture import LiveLecture
 from app.teaching.lectures.outdated_votes import needs_second_round, outdated_moments
-from app.teaching.lectures.records import LECTURE_STREAM, PollClosed, PollDecided, PollReleased, PollReopened, VoteCast
+from app.teaching.lectures.records import (
+    LECTURE_STREAM,
+    PollClosed,
+    PollDecided,
+    PollReleased,
+    PollReopened,
+    StepPresented,
+    VoteCast,
+)
 from app.teaching.lectures.snapshot import snapshot_of
 from app.teaching.lectures.state import LectureState, Member, Poll
 from app.teaching.lectures.subscribers import Subscribers
@@ -125,6 +133,14 @@ class LectureSession(LiveLecture, Lecture):
         if room is not None and room.guide is not None:
             for question in room.guide.asked(room.branch):
                 self.asked(room, room.guide.question(room.branch, question))
+
+    def note_presented(self, step: str | None) -> None:
+        """Record that the class sees a step of the current scenario, so that its review includes the step."""
+        state, room = self.state, self.known_room(self.state.round.room)
+        if step is None or step in state.round.presented_steps or not state.follow_me or room is None:
+            return
+        if room.guide is not None and any(each.id == step for each in room.guide.scenario.steps):
+            self.log.note(StepPresented(step=step))
 
     def disconnect(self, member: str) -> None:
         """Close the connections of a member whose key version has changed."""

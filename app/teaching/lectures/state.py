@@ -37,6 +37,7 @@ from app.teaching.lectures.records import (
     ProblemPosed,
     RoundStarted,
     StandingChanged,
+    StepPresented,
     VoteCast,
 )
 from app.teaching.roster.entries import RosterMember, offered_names
@@ -257,6 +258,10 @@ class Round:
     shown_problem: Poll | None = None
     demonstration: Demonstration | None = None
     demonstration_rooms: list[str] = field(default_factory=list)
+    presented_steps: set[str] = field(default_factory=set)
+    """The IDs of the steps that the class has followed. Early versions did not record them."""
+    was_followed: bool = True
+    """Whether the class has followed the presenter's view throughout."""
 
     @property
     def shown_room(self) -> str:
@@ -343,6 +348,8 @@ class LectureState(SessionState):
                 self.resource_link = ResourceLink(**record.place) if record.place else None
             case RoundStarted():
                 self._start_round(record)
+            case StepPresented():
+                self.round.presented_steps.add(record.step)
             case LectureSwitched():
                 self._switch(record)
             case ControlHanded():
@@ -402,6 +409,7 @@ class LectureState(SessionState):
             standings = {member.id: member.standing for member in self.members.values()}
             self.round.standings = {name: standing for name, standing in standings.items() if standing is not None}
         self.rounds.append(Round(record.room, record.lesson, record.scenario, record.title, revision=record.revision))
+        self.round.was_followed = self.follow_me
         self.control = None
         self.durations = {}
         for member in self.members.values():
@@ -413,6 +421,8 @@ class LectureState(SessionState):
         self.frozen = self.frozen if record.frozen is None else record.frozen
         self.names_hidden = self.names_hidden if record.names_hidden is None else record.names_hidden
         self.follow_me = self.follow_me if record.follow_me is None else record.follow_me
+        if self.rounds and not self.follow_me:
+            self.round.was_followed = False
 
     # Records about members
 

@@ -141,6 +141,19 @@ class CourseAccess:
             student = self.student(connection, course)
         return lecture.member(assignment, student.id) if student is not None else by_cookie
 
+    def may_review(self, connection: HTTPConnection, session: LectureSession) -> bool:
+        """Return whether the client is on a lecture's staff, is a member, or is a student of its course.
+
+        It adds no member, so an absent student stays absent. Students can't review a rehearsal.
+        """
+        course, assignment = self.assignment_of(session.state)
+        if self.staff(connection, course) is not None:
+            return True
+        if course.is_implicit or self.student(connection, course) is None:
+            return self.lecture_member(connection, session) is not None
+        now = self._courses.now()
+        return assignment.is_visible(now) and self._courses.lecture.state(course, assignment, None, now) != "scheduled"
+
     async def join_lecture(self, connection: HTTPConnection, session: LectureSession) -> Joined:
         """Admit the requesting student to a course's lecture."""
         course, assignment = self.assignment_of(session.state)

@@ -41,6 +41,7 @@ IN_NO_FOLDER = {
     "course login_erased": IN_MEMORY,
     "course deletion_allowed": "No release has it yet.",
     "embed allowed": "No release has it yet.",
+    "class presented": "No release has it yet.",
     "progress copied": "No release has it yet.",
     "room annotated": "No release has it yet.",
     "room unnoted": "No release has it yet.",

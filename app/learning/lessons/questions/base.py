@@ -82,6 +82,11 @@ class Question(ABC):
         """The index of the step in which an answer takes effect."""
         return self.step - 1 if self.rewinds else self.step
 
+    @property
+    def is_opinion(self) -> bool:
+        """Whether no answer is better than another."""
+        return False
+
     # Answers.
 
     @property

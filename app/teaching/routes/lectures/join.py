@@ -166,6 +166,8 @@ def joining_router(context: Context, lectures: LectureRegistry) -> APIRouter:
     async def look(request: Request) -> JSONResponse:
         """Look up a lecture by its join code, and report whether the client is already a member."""
         body = await auth.body(request, CodeRequest)
+        if (ended := lectures.find_ended(body.code)) is not None and auth.courses.may_review(request, ended):
+            return JSONResponse({"class": ended.state.id, "ended": True})
         session = lectures.look(body.code, address_of(request))
         member = auth.courses.lecture_member(request, session)
         presenter, accepts = session.state.presenter, session.state.identifiers or ["name"]

@@ -131,4 +131,5 @@ def show(session: LectureSession, watcher: Watcher, text: str | bytes) -> None:
     is_outdated = frame.turn is not None and latest is not None and frame.turn < latest
     if frame.room in (None, session.state.round.shown_room) and not is_outdated:
         session.view = View.model_validate(frame.model_dump(exclude={"type", "room"}))
+        session.note_presented(frame.step)
         session.subscribers.show()

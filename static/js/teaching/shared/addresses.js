@@ -23,6 +23,12 @@ export const labOf = (id, more = {}) => at(`/lab?${new URLSearchParams({ class: 
 export const dashboardOf = (id) => at(`/class#${encodeURIComponent(id)}`);
 
 /**
+ * Return the URL of a lecture's review.
+ * @param {string} id
+ */
+export const reviewOf = (id) => at(lecturePath(id, "/review"));
+
+/**
  * Return the URL of a scenario's page.
  * @param {{lesson: string, scenario: string}} place
  * @param {{class: string}|{homework: string}} reader the lecture or homework whose revision it shows

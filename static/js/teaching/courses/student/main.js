@@ -12,6 +12,7 @@ import { claimCode } from "../../../page/code_owners.js";
 import { html, keyed, repeat } from "../../../page/html.js";
 import { shownPoints } from "../../../words/numbers.js";
 import { t, tc } from "../../../words/translate.js";
+import { reviewOf } from "../../shared/addresses.js";
 import { courseDeletion } from "../../shared/retention.js";
 import { warning } from "../../shared/templates.js";
 import { dateFacts, gradeCard, isUnfinished } from "../grade_card.js";
@@ -28,7 +29,7 @@ import { identifyForm } from "./identify.js";
  * @param {string} path
  */
 function entryButton(grade, path) {
-  const { assignment: { kind, title, options }, state, status } = grade;
+  const { assignment: { kind, title, options, target }, state, status } = grade;
   const isNew = ["none", "missing", "excused"].includes(status) && grade.computed === null && !grade.awaits_hand_in;
   const isPrimary = state === "open" &&
     (!["graded", "handed_in"].includes(status) || kind === "lecture" || isUnfinished(grade) || grade.in_progress);
@@ -39,6 +40,9 @@ function entryButton(grade, path) {
     const onDone = () => showGrades().then(() => say(t("Your project was handed in.")));
     return state === "open" && options.source !== "gradescope" &&
       create(t("Hand in"), reporting(() => handInProject(grade, path, onDone)));
+  }
+  if (kind === "lecture" && state === "closed") {
+    return linkButton(t("Review this lecture"), reviewOf(target), { subject: title });
   }
   if (kind === "lecture") return state === "open" && create(t("Join"), enter);
   if (state === "open") return create(isNew ? t("Start") : t("Continue"), enter);

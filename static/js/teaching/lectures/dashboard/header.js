@@ -7,7 +7,7 @@ import { classes, html, icon, render } from "../../../page/html.js";
 import { count } from "../../../words/numbers.js";
 import { clauses, list } from "../../../words/punctuation.js";
 import { t } from "../../../words/translate.js";
-import { scenarioPageOf } from "../../shared/addresses.js";
+import { reviewOf, scenarioPageOf } from "../../shared/addresses.js";
 import { confirmButton } from "../../shared/confirm_button.js";
 import { strip, warning } from "../../shared/templates.js";
 import { isFramed } from "../../shared/way_back.js";
@@ -74,7 +74,10 @@ function strips(dash, ask) {
    */
   const undo = (label, action) => button(label, () => ask(action), { look: "sm" });
   const holder = dash.students.find(({ control }) => control);
-  if (dash.over) return [strip(t("The lecture is over"), t("You can still save the traces of the lecture."))];
+  if (dash.over) {
+    const review = linkButton(t("Review this lecture"), reviewOf(dash.id), { look: "sm" });
+    return [strip(t("The lecture is over"), t("Your students can now review it, without anyone's name."), review)];
+  }
   return [
     dash.line === "lost" && warning(t("Reconnecting"), t("This is the last known state. Retrying.")),
     dash.refused > 0 &&

@@ -3,7 +3,7 @@
 import { html, mount } from "../../../page/html.js";
 import { t } from "../../../words/translate.js";
 import { ask, onRejection, withErrorIn } from "../../../api/client.js";
-import { labOf, lecturePath } from "../../shared/addresses.js";
+import { labOf, lecturePath, reviewOf } from "../../shared/addresses.js";
 import { byId, FieldError, input, listenToForm } from "../../shared/form.js";
 import { confirmButton } from "../../shared/confirm_button.js";
 import { createIdentityField } from "../../shared/identity_field.js";
@@ -54,6 +54,7 @@ async function look() {
   const code = codeOf(input("code").value);
   const found = code.length === LETTERS + 1 ? await ask("POST", "/classes/look", { code }).catch(() => null) : null;
   if (!found || codeOf(input("code").value) !== code) return;
+  if (found.ended) return location.replace(reviewOf(found.class));
   if (found.course) {
     return found.you ? location.replace(labOf(found.class)) : enterThroughCourse(found.course, found.class);
   }

@@ -11,7 +11,7 @@ import { fetchSheet } from "../../../page/load_stylesheet.js";
 import { foldLesson } from "../../../page/shell.js";
 import { t } from "../../../words/translate.js";
 import { ApiError, ask, withErrorNotice } from "../../../api/client.js";
-import { dashboardOf, labOf, lecturePath } from "../../shared/addresses.js";
+import { dashboardOf, labOf, lecturePath, reviewOf } from "../../shared/addresses.js";
 import { createBadge } from "./badge.js";
 import { createBar } from "../../shared/status_bar.js";
 import { confirmJump } from "../../../room/jumps.js";
@@ -450,6 +450,7 @@ export class Attending {
     take: () => this.#ask("/control", { member: null }),
     thaw: () => this.#ask("", { frozen: false }),
     dashboard: () => location.assign(dashboardOf(this.id)),
+    review: () => location.assign(reviewOf(this.id)),
     goOn: () => withErrorNotice(this.#lab, () => openMove(this.id, this.known)),
   };
 

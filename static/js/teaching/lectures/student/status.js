@@ -16,6 +16,7 @@ import { t } from "../../../words/translate.js";
  * @property {() => void} take
  * @property {() => void} thaw
  * @property {() => void} dashboard
+ * @property {() => void} review
  */
 
 /**
@@ -58,6 +59,7 @@ export function statusOf(known, place, over, ways) {
       title: head.ended ? t("{name} ended the lecture.", { name: head.presenter }) : over,
       text: head.ended ? t("Your work is saved.") : "",
       button: presents(known) ? { says: t("Dashboard"), does: ways.dashboard } : undefined,
+      more: head.ended ? { says: t("Review this lecture"), does: ways.review, on: true } : undefined,
     };
   }
   if (presents(known)) return presenting(known, ways);

@@ -1,6 +1,20 @@
+// The marks and the question of a note, and the stop at which a reader is.
+
 import assert from "node:assert/strict";
 import { questionProblem, toggled } from "../../static/js/raft/notes.js";
 import { stopAt } from "../../static/js/state/notes.js";
+
+const NOTE = {
+  id: "a",
+  branch: "main",
+  position: 2,
+  asked_at: 2,
+  says: "",
+  targets: [],
+  question: "",
+  answers: [],
+  right: null,
+};
 
 Deno.test("marked entries join into ranges, and a range splits where a mark is removed", () => {
   let marks = ["S1:2", "S2:3", "S1"];
@@ -11,15 +25,17 @@ Deno.test("marked entries join into ranges, and a range splits where a mark is r
 });
 
 Deno.test("a question needs its text and two different answers", () => {
-  const isComplete = (question, ...answers) => questionProblem({ question, answers }) === "";
+  const isComplete = (/** @type {string[]} */ ...[question, ...answers]) =>
+    !questionProblem({ ...NOTE, question, answers });
   assert.ok(isComplete("", "", "") && isComplete("Who?", "S1", "", "S2"));
   assert.ok(!isComplete("Who?", "S1", " ") && !isComplete("", "S1", "S2") && !isComplete("Who?", "a b", " a  b"));
 });
 
 Deno.test("a question is asked only if the reader has gone to it", () => {
-  const notes = [{ id: "a", position: 2, asked_at: 2 }, { id: "b", position: 5, asked_at: 2, question: "Who?" }];
-  assert.equal(stopAt(notes, null, 2).note.id, "a");
-  assert.equal(stopAt(notes, { id: "b", isQuestion: true, position: 2 }, 2).note.id, "b");
-  assert.equal(stopAt(notes, { id: "", position: 2 }, 2), null);
-  assert.equal(stopAt(notes, { id: "", position: 2 }, 5).note.id, "b");
+  const notes = [NOTE, { ...NOTE, id: "b", position: 5, question: "Who?" }];
+  const reading = { branch: "main", id: "b", isQuestion: true, position: 2 };
+  assert.equal(stopAt(notes, null, 2)?.note.id, "a");
+  assert.equal(stopAt(notes, reading, 2)?.note.id, "b");
+  assert.equal(stopAt(notes, { ...reading, id: "" }, 2), null);
+  assert.equal(stopAt(notes, { ...reading, id: "" }, 5)?.note.id, "b");
 });

@@ -2,7 +2,6 @@
 
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
-import { resolveViewportUnits } from "../../static/js/framed/capture.js";
 
 const root = new URL("../../", import.meta.url);
 /** @param {string} path */
@@ -27,13 +26,6 @@ Deno.test("text-decoration has one value, because WebKit ignores it otherwise", 
   const shorthands = readdirSync(new URL("static/css/", root))
     .flatMap((name) => text(`static/css/${name}`).match(/text-decoration: [\w-]+ [^!}][^;]*/g) ?? []);
   assert.deepEqual(shorthands, []);
-});
-
-Deno.test("a picture's styles have pixels instead of viewport units, and keep their selectors", () => {
-  assert.equal(
-    resolveViewportUnits("h1.vh { inset: 48vw -.5vh 100dvh 2.5vmin; }", 800, 1000),
-    "h1.vh { inset: 384px -5px 1000px 20px; }",
-  );
 });
 
 Deno.test("only entry/window.js has breakpoints, and style sheets use only its names", () => {

@@ -147,6 +147,8 @@ const roomOf = (seat, attending) => (lab, listeners) => {
       copyScript,
       copyLink,
       embed,
+      savePicture: async (lab, stateFrom) =>
+        await (await import("../framed/save_picture.js")).showPictureDialog(lab, stateFrom),
       pickFile,
       open,
       openLog,

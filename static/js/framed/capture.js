@@ -1,7 +1,10 @@
-// Turns the page into an image, by putting a copy of it and its style sheets into an SVG. Libraries for this copy every
-// computed style of every element instead, which takes seconds for a lab.
+// Turns a drawing from svg_copy/ into an SVG file or a PNG. All pictures of the lab are made this way.
 
-const SCALE = 2;
+/** @import { Box } from "../views/stage/geometry.js" */
+
+import { escapeText, tag } from "./svg_copy/markup.js";
+import { DEFAULT_FONT } from "./svg_copy/texts.js";
+
 const QUIET_MS = 80;
 /** A page that never rests is captured as it is. */
 const MAX_ROUNDS = 100;
@@ -12,8 +15,9 @@ const isMoving = () =>
 /**
  * Wait until nothing has been drawn for a moment.
  * @param {() => boolean} isReady whether the caller expects no further change
+ * @param {number} [quiet_ms]
  */
-export async function settle(isReady) {
+export async function settle(isReady, quiet_ms = QUIET_MS) {
   let hasChanged = true;
   const observer = new MutationObserver(() => hasChanged = true);
   observer.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
@@ -21,97 +25,57 @@ export async function settle(isReady) {
     hasChanged = false;
     await new Promise(requestAnimationFrame);
     await document.fonts.ready;
-    await new Promise((resolve) => setTimeout(resolve, QUIET_MS));
+    await new Promise((resolve) => setTimeout(resolve, quiet_ms));
     await new Promise(requestAnimationFrame);
   }
   observer.disconnect();
 }
 
-/** @param {URL} url */
-async function fetchDataUrl(url) {
-  const [file, reader] = [await (await fetch(url)).blob(), new FileReader()];
-  await new Promise((resolve) => Object.assign(reader, { onloadend: resolve }).readAsDataURL(file));
-  return String(reader.result);
+/** @type {Promise<string>|undefined} */
+let fontRule;
+
+/** Return the rule that gives an image the page's font, which it cannot load itself. */
+async function fetchFontRule() {
+  const [file, reader] = [await fetch(new URL("../../fonts/inter-latin.woff2", import.meta.url)), new FileReader()];
+  const content = await file.blob();
+  await new Promise((resolve) => Object.assign(reader, { onloadend: resolve }).readAsDataURL(content));
+  return `@font-face { font-family: Inter; font-weight: 400 750; src: url("${reader.result}"); }`;
 }
 
 /**
- * Replace viewport units with pixels, because Firefox multiplies them by the scale at which an image is drawn.
- * @param {string} styles
- * @param {number} width of the viewport
+ * Return an SVG document with a part of a drawing, on white.
+ * @param {string} content
+ * @param {Box} box
+ * @param {string} [title]
+ */
+export function toSvg(content, { left: x, top: y, right, bottom }, title = "") {
+  const [width, height] = [right - x, bottom - y];
+  const root = { xmlns: "http://www.w3.org/2000/svg", width, height, viewBox: `${x} ${y} ${width} ${height}` };
+  const paper = tag("rect", { x, y, width, height, fill: "#ffffff" });
+  return tag("svg", { ...root, ...DEFAULT_FONT }, tag("title", {}, escapeText(title)) + paper + content);
+}
+
+/**
+ * Return an SVG document with the page's font as a data URL, which the Content Security Policy allows for images.
+ * @param {string} svg
+ */
+export async function toImageUrl(svg) {
+  // The texts were measured with the page's fallback fonts.
+  const family = `:root { font-family: ${escapeText(getComputedStyle(document.body).fontFamily)}; }`;
+  const style = tag("style", {}, await (fontRule ??= fetchFontRule()) + family);
+  return `data:image/svg+xml,${encodeURIComponent(svg.replace(/<\/svg>$/, `${style}</svg>`))}`;
+}
+
+/**
+ * Draw an SVG document on a canvas of a given size.
+ * @param {string} svg
+ * @param {number} width
  * @param {number} height
  */
-export function resolveViewportUnits(styles, width, height) {
-  /** @type {Record<string, number>} */
-  const sizes = { w: width, h: height, min: Math.min(width, height), max: Math.max(width, height) };
-  return styles.replace(/(\d*\.?\d+)[dsl]?v(w|h|min|max)\b/g, (_, percent, side) => `${percent * sizes[side] / 100}px`);
-}
-
-/**
- * Return a style sheet as an image needs it. An image cannot load a font, matches other media than the page, and has
- * its `svg` element as the root. The parsed rules would not do, because their text loses shorthands with variables.
- * @param {string} href
- */
-async function fetchStyles(href) {
-  let text = (await (await fetch(href)).text()).replace(/\/\*.*?\*\//gs, "");
-  text = resolveViewportUnits(text, innerWidth, innerHeight);
-  for (const [, path] of text.matchAll(/url\("([^"]*\.woff2)"\)/g)) {
-    text = text.replace(path, await fetchDataUrl(new URL(path, href)));
-  }
-  return text.replaceAll(":root", ":where(html)[lang]")
-    .replace(/@media ([^{]*)/g, (_, query) => `@media (min-width: ${matchMedia(query).matches ? 0 : 1e9}px) `);
-}
-
-/**
- * The style sheets, by their URL and the width for which their viewport units were replaced.
- * @type {Map<string, string>}
- */
-const sheets = new Map();
-
-async function pageStyles() {
-  let styles = "";
-  for (const { href } of document.styleSheets) {
-    const key = `${href} ${innerWidth}`;
-    if (href && !sheets.has(key)) sheets.set(key, await fetchStyles(href));
-    styles += sheets.get(key) ?? "";
-  }
-  return styles;
-}
-
-/**
- * Remove the blurred shadows from a computed `box-shadow`, because WebKit misplaces them in a scaled image.
- * @param {string} shadows
- */
-const sharpShadows = (shadows) => shadows.match(/\w+\([^)]*\) \S+ \S+ 0px[^,]*/g)?.join(", ") ?? "none";
-
-/** Copy the page, with what its markup does not say: how far it is scrolled, and what its canvases and fields show. */
-function copyPage() {
-  const page = /** @type {HTMLElement} */ (document.documentElement.cloneNode(true));
-  const copies = /** @type {NodeListOf<HTMLElement>} */ (page.querySelectorAll("*"));
-  for (const [i, node] of document.documentElement.querySelectorAll("*").entries()) {
-    const [copy, content] = [copies[i], /** @type {HTMLElement|null} */ (copies[i].firstElementChild)];
-    // Unlike a transform, a margin leaves sticky headings in view.
-    if (node.scrollLeft) content?.style.setProperty("margin-left", `${-node.scrollLeft}px`);
-    if (node.scrollTop) content?.style.setProperty("margin-top", `${-node.scrollTop}px`);
-    const shadows = node instanceof HTMLElement ? getComputedStyle(node).boxShadow : "none";
-    if (shadows !== "none") copy.style.boxShadow = sharpShadows(shadows);
-    if (node instanceof HTMLInputElement) copy.setAttribute("value", node.value);
-    if (node instanceof HTMLCanvasElement) copy.style.background = `url(${node.toDataURL()}) 0 0 / 100% 100%`;
-  }
-  for (const node of page.querySelectorAll("head, noscript")) node.remove();
-  // lit-html's markers are comments, which are not always valid in XML.
-  return new XMLSerializer().serializeToString(page).replace(/<!--.*?-->/gs, "");
-}
-
-/** Return the body's size, and its image as the data URL of a PNG. */
-export async function capture() {
-  const styles = await pageStyles();
-  const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="${innerWidth}" height="${innerHeight}">
-    <style><![CDATA[${styles} *, ::before, ::after { animation: none !important; scrollbar-width: none; }]]></style>
-    <foreignObject width="100%" height="100%">${copyPage()}</foreignObject></svg>`;
-  const { offsetWidth: width, offsetHeight: height } = document.body;
-  const image = Object.assign(new Image(), { src: `data:image/svg+xml,${encodeURIComponent(svg)}` });
+export async function toCanvas(svg, width, height) {
+  const image = Object.assign(new Image(), { src: await toImageUrl(svg) });
   await image.decode();
-  const canvas = Object.assign(document.createElement("canvas"), { width: width * SCALE, height: height * SCALE });
-  canvas.getContext("2d")?.drawImage(image, 0, 0, innerWidth * SCALE, innerHeight * SCALE);
-  return { src: canvas.toDataURL(), width, height };
+  const canvas = Object.assign(document.createElement("canvas"), { width, height });
+  canvas.getContext("2d")?.drawImage(image, 0, 0, width, height);
+  return canvas;
 }

@@ -18,7 +18,7 @@ const STAY_MS = 3_000;
 
 /**
  * Open the frame for a run. Without `step`, it is ready with a `Capture`, and otherwise with the step's `StepPlayer`.
- * @param {string} run as for `fetchSteps`
+ * @param {string} run as for `fetchSteps`, or "" for a frame that is ready with the `DrawScenes` of scenes.js
  * @param {HTMLElement} [parent]
  * @param {string} [step]
  */

@@ -11,9 +11,11 @@ import { needsVoters, panelOf, PANELS } from "../state/layout.js";
 import { pictureOf } from "../views/figure/step_picture.js";
 import { list } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
-import { capture, settle } from "./capture.js";
+import { settle, toCanvas, toSvg } from "./capture.js";
 import { fetchSteps, startOf } from "./recorded_steps.js";
+import { openScenes } from "./scenes.js";
 import { StepPlayer } from "./step_player.js";
+import { copyAsSvg } from "./svg_copy/copy.js";
 
 /**
  * @import { Lab } from "../room/lab.js"
@@ -23,6 +25,8 @@ import { StepPlayer } from "./step_player.js";
  */
 
 const IN_COLUMN = ["logs", "inspector", "picture"];
+/** The pixels of a picture for each pixel of the page. */
+const SCALE = 2;
 
 /**
  * Return the views that a picture has room for: the cluster, its main view and its evidence, or else one more view.
@@ -121,7 +125,10 @@ function openStill({ pictures, recording }) {
   return async (step, moment) => {
     show(lab, pictures, step, moment === "figure");
     await settle(() => isReady(lab));
-    return { ...await capture(), alt: describePicture(lab) };
+    const { offsetWidth: width, offsetHeight: height } = document.body;
+    const svg = toSvg(copyAsSvg(document.body).content, new DOMRect(0, 0, width, height));
+    const canvas = await toCanvas(svg, SCALE * width, SCALE * height);
+    return { src: canvas.toDataURL(), width, height, alt: describePicture(lab) };
   };
 }
 
@@ -133,7 +140,9 @@ const rules = rulebook().catch(() => null);
 const steps = run ? await fetchSteps(run) : null;
 await rules;
 const played = frameElement?.getAttribute("data-plays") ?? null;
-const opened = steps && (played === null ? openStill(steps) : openPlayer(steps, played));
+const opened = run === ""
+  ? await openScenes()
+  : steps && (played === null ? openStill(steps) : openPlayer(steps, played));
 if (!opened) {
   const says = t("The figure couldn't be loaded. Reload the page to try again.");
   mount(html`<div class="empty noroom" role="alert">${says}</div>`, landmark("stage"));

@@ -7,7 +7,7 @@ export const SPARE_HUES = 4;
  * The hues chosen for the terms of the page's run.
  * @type {Map<number, number>}
  */
-const assignedHues = new Map();
+export const assignedHues = new Map();
 
 /**
  * Return a term's place in the cycle of hues, from 1.

@@ -293,6 +293,7 @@ export function createSend(lab) {
     retry: () => lab.source.retry(),
     copy_link: () => void lab.source.pageActions?.copyLink(lab),
     embed: () => void lab.source.pageActions?.embed(lab),
+    save_picture: ({ stateFrom }) => void lab.source.pageActions?.savePicture(lab, stateFrom),
     save_work: () => void lab.source.pageActions?.saveWork(lab),
     open_work: ({ file, failed }) => void lab.source.pageActions?.openWork(file, failed),
     begin_anew: () => lab.source.pageActions?.beginAnew(),

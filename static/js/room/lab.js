@@ -37,6 +37,7 @@
  * @property {(lab: Lab) => Promise<void>} copyScript
  * @property {(lab: Lab) => Promise<void>} copyLink
  * @property {(lab: Lab) => Promise<void>} embed
+ * @property {(lab: Lab, stateFrom?: import("../types/view.js").StateFrom) => Promise<void>} savePicture
  * @property {(send: Send) => void} pickFile
  * @property {(wanted: Record<string, string>, failed: (says: string) => void) => Promise<void>} open
  * @property {(file: File, failed: (says: string) => void) => Promise<void>} openLog open a log from another Raft

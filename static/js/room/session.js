@@ -192,6 +192,6 @@ export function socketUrl(seat, known, life) {
 export function downloadUrl(seat, what, { branch, preview }) {
   const fields = new URLSearchParams({ key: seat.key, branch });
   if (preview) fields.set("preview", JSON.stringify(preview));
-  const path = ["trace", "script", "offline", "scenario", "log"].includes(what) ? what : `export/${what}`;
+  const path = ["trace", "script", "offline", "log"].includes(what) ? what : `export/${what}`;
   return at(`/api/rooms/${encodeURIComponent(seat.room)}/${path}?${fields}`);
 }

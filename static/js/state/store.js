@@ -8,8 +8,8 @@
  * } from "../generated/state.js"
  */
 
-import { carryCommitted, setCommitted } from "../raft/committed.js";
-import { setLamps } from "../raft/lamps.js";
+import { carryCommitted, committedIn, setCommitted } from "../raft/committed.js";
+import { lampsIn, setLamps } from "../raft/lamps.js";
 import { statusOf } from "../raft/status.js";
 import { withoutReplaced } from "./branches.js";
 import { carryChangeMarker } from "./unchanged.js";
@@ -66,6 +66,20 @@ export function stateOfKeyframe(state, committed, lamps) {
   if (committed) setCommitted(visible, committed);
   setLamps(visible, lamps);
   return visible;
+}
+
+/**
+ * Return the arguments from which `stateOfKeyframe` restores a state, also in another frame.
+ * @param {State} state
+ * @returns {Parameters<typeof stateOfKeyframe>}
+ */
+export function keyframeOf(state) {
+  const servers = Object.entries(state.servers).map(([id, { log, ...server }]) => {
+    return [id, { ...server, log: { ...log, entries: [...keptEntries(log), ...log.entries] } }];
+  });
+  const known = committedIn(state);
+  const committed = known && { ...known, entries: known.entries.slice(0, known.index - known.base) };
+  return [{ ...state, servers: Object.fromEntries(servers) }, committed, lampsIn(state)];
 }
 
 /**

@@ -344,6 +344,7 @@
  *   {type: "answer", question: string, choice: string|null} |
  *   {type: "menu", target: MenuTarget, at: Anchor, isFull?: boolean} | {type: "export", format: FileFormat} |
  *   {type: "copy_link"} | {type: "embed"} |
+ *   {type: "save_picture", stateFrom?: StateFrom} |
  *   {type: "pick_file"} | {type: "begin_anew"} | {type: "save_work"} |
  *   {type: "open_work", file: import("../input/work_file.js").WorkFile, failed: (says: string) => void} |
  *   {type: "open", wanted: Record<string, string>, failed: (says: string) => void} |
@@ -374,5 +375,7 @@
  * @typedef {{update: (vm: ViewModel) => boolean|void}} View `update` returns true to request the next animation frame
  *   too
  */
+
+/** @typedef {(shown: State) => State} StateFrom returns a state to draw in place of the run's */
 
 export {};

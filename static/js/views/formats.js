@@ -5,7 +5,6 @@ export const EXTENSIONS = {
   trace: ".trace.jsonl",
   script: ".raft",
   offline: ".html",
-  scenario: ".zip",
   log: ".jsonl",
   svg: ".svg",
   shiviz: ".log",
@@ -16,12 +15,12 @@ export const EXTENSIONS = {
 };
 
 /**
- * @typedef {keyof typeof EXTENSIONS} FileFormat "offline" is a page with all branches, "scenario" a lesson scenario,
- *   "log" the log of a student's program
+ * @typedef {keyof typeof EXTENSIONS} FileFormat "offline" is a page with all branches, "log" the log of a
+ *   student's program
  */
 
 /** @type {readonly FileFormat[]} */
-export const RUN_FORMATS = ["trace", "script", "offline", "scenario"];
+export const RUN_FORMATS = ["trace", "script", "offline"];
 /**
  * The formats that an offline page can export.
  * @type {readonly FileFormat[]}

@@ -2,6 +2,7 @@
 
 /** @import { Action, FileFormat, Send, ViewModel } from "../types/view.js" */
 
+import { staticSite } from "../page/base.js";
 import { html, icon } from "../page/html.js";
 import { createPopup } from "../page/popup.js";
 import { shownEnd, withOtherRun } from "../state/other_run.js";
@@ -13,7 +14,6 @@ const FORMAT_NAMES = {
   trace: t("Trace"),
   script: t("Script"),
   offline: t("Offline page"),
-  scenario: t("Record as a lesson"),
   log: t("Log of your program"),
   svg: t("Space-time diagram"),
   shiviz: t("ShiViz"),
@@ -62,23 +62,29 @@ export function createShareMenu(button, send, current) {
     const savesWork = maySaveWork(vm ?? {});
     const formats = played ? PROGRAM_FORMATS : recorded ? OFFLINE_FORMATS : RUN_FORMATS;
     // A student who hands in another format than their saved work may lose points.
+    const listed = savesWork ? [] : formats.filter((format) => !isSimulated || format !== "offline");
     const more = isUnfolded
-      ? [...savesWork ? formats : [], ...TOOL_FORMATS].map(download)
+      ? [...formats.filter((format) => !listed.includes(format)), ...TOOL_FORMATS].map(download)
       : html`<li role="menuitem" tabindex="-1" @click="${unfold}">${icon("dots")}<span>${
         t("More formats…")
       }</span></li>`;
+    // Only a presenter adds a run from a class or a lesson.
+    const isOwnRun = vm?.role === "control" && (inAssignment ? inAssignment.hasSlide : !lesson);
+    const addsToLecture = isOwnRun && isSimulated && !isPreview && !staticSite() && !document.body.dataset.inEditor;
     const content = html`
       <p class="menu-h">
         <b>${t("Save or share")}</b>
         <span class="faint">${isPreview ? t("This preview") : t("{n:step|steps}", { n: edge?.position ?? 0 })}</span>
       </p>
       <ul role="none">
-        ${savesWork ? item("download", t("Save my work…"), { type: "save_work" }, ".html") : formats.map(download)}
+        ${savesWork && item("download", t("Save my work…"), { type: "save_work" }, ".html")}
+        ${!recorded && item("camera", t("Save a picture…"), { type: "save_picture" })}
         ${!recorded && item("link", t("Copy a link to this moment"), { type: "copy_link" })}
+        ${addsToLecture && item("users", t("Add to a lecture…"), { type: "add_to_lecture" })}
         ${isSimulated && item("cast", t("Embed in a page or slides…"), { type: "embed" })}
+        ${listed.map(download)}
       </ul>
-      ${isSimulated &&
-        html`<ul role="group" aria-label="${savesWork ? t("Other formats") : t("For other programs")}">${more}</ul>`}
+      ${isSimulated && html`<ul role="group" aria-label="${t("Other formats")}">${more}</ul>`}
       ${opensFiles && html`<ul role="none">${item("export", t("Open a file…"), { type: "pick_file" })}</ul>`}
     `;
     popup.fill(t("Save or share"), content);

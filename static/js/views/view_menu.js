@@ -61,6 +61,8 @@ function choices(vm, send) {
       key: "Shift+N",
       does: () => send({ type: "add_note" }),
     },
+    // Until a lesson has introduced the tools, it has no "Save or share".
+    { says: t("Save a picture…"), isOffered: !hasTools && !recorded, does: () => send({ type: "save_picture" }) },
     { says: t("Describe the cluster"), isOffered: true, does: () => send({ type: "describe" }) },
   ];
 }

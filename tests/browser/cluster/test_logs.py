@@ -60,6 +60,7 @@ def test_a_repeated_request_is_marked_and_the_client_names_the_first_index(page,
 def test_an_offline_page_has_the_band_and_the_repeat(page, server, tmp_path):
     lab = Lab(page).enter(server.url, RETRIED)
     lab.top.get_by_role("button", name="Save or share").click()
+    page.get_by_role("menuitem", name="More formats").click()
     with page.expect_download() as download:
         page.get_by_role("menuitem", name="Offline page").click()
     lab.open(lab.save(download.value, tmp_path).as_uri())

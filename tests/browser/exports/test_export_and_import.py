@@ -43,7 +43,7 @@ def test_a_run_can_be_downloaded_in_every_export_format(lab: Lab, new_context: N
     saved: dict[str, Path] = {}
     for form in FORMS:
         page.get_by_role("button", name="Save or share").click()
-        group = page.get_by_role("group", name="For other programs")
+        group = page.get_by_role("group", name="Other formats")
         group.get_by_role("menuitem", name="More formats").click()
         with page.expect_download() as download:
             group.get_by_role("menuitem", name=re.compile(f"^{re.escape(form)}")).click()

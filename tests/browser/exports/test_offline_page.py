@@ -315,6 +315,7 @@ def test_a_page_exported_from_the_lab_includes_its_branches(
     page.keyboard.press("c")
     expect(lab.picker).to_have_text("A")
     page.get_by_role("button", name="Save or share").click()
+    page.get_by_role("menuitem", name="More formats").click()
     with page.expect_download() as coming:
         page.get_by_role("menuitem", name=re.compile("^Offline page")).click()
         expect(lab.notices.get_by_text(re.compile("^Preparing the page"))).to_be_visible()

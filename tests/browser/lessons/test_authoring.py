@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from pathlib import Path
-from zipfile import ZipFile
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -70,18 +68,3 @@ def test_a_broken_lesson_shows_its_error_and_opens_once_fixed(
     Lab(page).ready()
     page.goto(writing.url)
     expect(page.get_by_role("heading", name="Every kind of question")).to_be_visible()
-
-
-def test_a_run_is_saved_as_a_lesson(page: Page, writing: Server, tmp_path: Path) -> None:
-    lab = Lab(page).open(f"{writing.url}/lab")
-    page.keyboard.press("2")
-    page.keyboard.press("e")
-    lab.leader()
-    page.get_by_role("button", name="Save or share").click()
-    with page.expect_download() as download:
-        page.get_by_role("menuitem", name=re.compile("^Record as a lesson")).click()
-    with ZipFile(lab.save(download.value, tmp_path)) as archive:
-        assert archive.namelist() == [
-            f"01-recorded-run/{name}" for name in ("scenario.md", "setup.raft", "solution.raft")
-        ]
-        assert "timeout S2" in archive.read("01-recorded-run/solution.raft").decode()

@@ -2,6 +2,7 @@
 
 import re
 from pathlib import Path
+from urllib.parse import unquote
 
 import pytest
 from playwright.sync_api import expect
@@ -144,6 +145,12 @@ def test_a_preview_is_inspected_and_shared_as_it_is_on_the_screen(new_context, s
     lab.inspect("Metrics")
     expect(lab.inspector).to_contain_text("This tab is about your own run")
     expect(strip.button("Keep it")).to_be_visible()
+
+    page.get_by_role("button", name="Save or share").click()
+    page.get_by_role("menuitem", name="Save a picture").click()
+    picture = page.get_by_role("img", name="Preview of the picture").get_attribute("src")
+    assert ">OK, but lost<" in unquote(picture)
+    page.keyboard.press("Escape")
 
     page.get_by_role("button", name="Save or share").click()
     page.get_by_role("menuitem", name="Copy a link").click()

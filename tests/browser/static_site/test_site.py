@@ -85,6 +85,7 @@ def open_problems_as_files(page):
 
 def save(page, entry, folder):
     page.locator("#top").get_by_role("button", name="Save or share").click()
+    page.get_by_role("menuitem", name="More formats").click()
     with page.expect_download() as download:
         page.get_by_role("menuitem", name=entry).click()
     return Lab(page).save(download.value, folder)
@@ -278,8 +279,15 @@ def test_a_run_is_saved_in_every_form_and_shared_as_a_link(page, host, tmp_path)
     )
     assert page.evaluate(resumed, json.dumps({"trace": trace.read_text(encoding="utf-8")})) == 201
     offline = save(page, "Offline page", tmp_path)
-    for form in ("script", "scenario", *(f"export/{name}" for name in FORMS)):
+    for form in ("script", *(f"export/{name}" for name in FORMS)):
         assert fetch(page, f"/api/rooms/{room_of(page)}/{form}?key=control")
+
+    page.locator("#top").get_by_role("button", name="Save or share").click()
+    expect(page.get_by_role("menuitem", name="Add to a lecture")).to_have_count(0)
+    page.get_by_role("menuitem", name="Save a picture").click()
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Save this picture").click()
+    assert download.value.path().read_bytes().startswith(b"\x89PNG")
 
     page.locator("#top").get_by_role("button", name="Save or share").click()
     page.get_by_role("menuitem", name="Copy a link").click()

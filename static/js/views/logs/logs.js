@@ -54,7 +54,7 @@ import { hidesAnswer, hidesCounts, isAsking, usesPlainWords } from "../../state/
 
 /**
  * @import { Entry, State } from "../../generated/state.js"
- * @import { Send, View, ViewModel } from "../../types/view.js"
+ * @import { Send, ViewModel } from "../../types/view.js"
  * @import { Columns } from "./model.js"
  * @import { Size } from "./bar.js"
  * @import { Place } from "./places.js"
@@ -129,7 +129,7 @@ class LogMatrix {
   #empty = el("p", { class: "mx-empty faint", hidden: true });
   #window = new LogWindow(this.#wrap);
   #map = createMap((index) => this.#center(index));
-  #bar = createBar({ resize: (size) => this.#resize(size), goTo: (index) => this.#goTo(index) });
+  #bar = createBar({ resize: (size) => this.resize(size), goTo: (index) => this.#goTo(index) });
 
   /**
    * @param {HTMLElement} root
@@ -160,7 +160,7 @@ class LogMatrix {
       this.#isHidden = this.#wrap.clientWidth === 0;
       this.#measure();
     });
-    document.fonts.addEventListener("loadingdone", () => this.#resize(this.#size));
+    document.fonts.addEventListener("loadingdone", () => this.resize(this.#size));
   }
 
   #listen() {
@@ -279,8 +279,11 @@ class LogMatrix {
     this.#drawContents();
   }
 
-  /** @param {Size} size */
-  #resize(size) {
+  /**
+   * Choose what the cells show, and size them anew.
+   * @param {Size} size
+   */
+  resize(size) {
     this.#size = size;
     this.#labels = MIN_WIDTHS;
     this.#measure();
@@ -721,7 +724,6 @@ class LogMatrix {
 /**
  * @param {HTMLElement} root
  * @param {Send} send
- * @returns {View}
  */
 export function createLogs(root, send) {
   return new LogMatrix(root, send);

@@ -15,6 +15,7 @@ import { answerAboutCommands, answerTemplate, hasWarning, QUESTIONS } from "./an
 import { createRow, figure7, figure8, formatLogs, MAX_SERVERS, parseLogs, withoutLast } from "./draft.js";
 import { rowsOfForm, rowsOfRun, setupOfRun } from "./origin.js";
 import { describeProblem, readingTemplate } from "./reading.js";
+import { stateOfRows } from "./state.js";
 import { tableTemplate } from "./table.js";
 
 /**
@@ -297,11 +298,17 @@ export class StartEditor {
     const setSize = (/** @type {{target: HTMLSelectElement}} */ { target }) =>
       this.#change({ size: Number(target.value) });
     const fewer = { rows: withoutLast(rows), size: Math.min(this.#draft.size, this.#size - 1) };
+    const savePicture = async () => {
+      if (!this.#answer) await this.#check();
+      this.send({ type: "save_picture", stateFrom: (run) => stateOfRows(run, rows, this.#size, this.#answer?.terms) });
+    };
     return html`
       <div class="start-bar">
         ${edit(t("Figure 7"), { rows: figure7(), size: DEFAULT_SIZE })}
         ${edit(t("Figure 8 (c)"), { rows: figure8(), size: DEFAULT_SIZE })}
         ${edit(t("Empty logs"), { rows: rows.map(() => createRow([])) })}
+        <span class="spacer"></span>
+        ${button(t("Save a picture…"), savePicture, { look: "sm", icon: "camera", disabled: this.#isTextWrong })}
       </div>
       ${tableTemplate(rows, this.#size, this.#answer, this.#actions)}
       <div class="start-bar">

@@ -33,7 +33,7 @@ function acknowledged({ snapshot, entries }, matchIndex) {
  * @param {string} id the other server
  * @returns {Server}
  */
-function imagine(self, id) {
+export function imagine(self, id) {
   const isLeader = self.up && self.leader_id === id;
   const matchIndex = self.progress[id]?.match_index ?? 0;
   return {
@@ -64,6 +64,12 @@ function imagine(self, id) {
   };
 }
 
+/** @param {string[]} ids */
+export const healthyLinks = (ids) =>
+  ids.flatMap((from) =>
+    ids.filter((to) => to !== from).map((to) => ({ from, to, up: true, latency: null, loss: null, duplicate: null }))
+  );
+
 /**
  * Return a state with only what one server can know. It has the servers of its configuration and those that it has
  * heard from.
@@ -81,13 +87,10 @@ export function stateSeenBy(state, id, heard) {
   const { voters, outgoing_voters, learners } = self.configuration;
   const known = [id, ...voters, ...outgoing_voters, ...learners, ...Object.keys(self.progress), ...Object.keys(heard)];
   const ids = [...new Set(known)].sort();
-  const links = ids.flatMap((from) =>
-    ids.filter((to) => to !== from).map((to) => ({ from, to, up: true, latency: null, loss: null, duplicate: null }))
-  );
   return {
     ...state,
     servers: Object.fromEntries(ids.map((other) => [other, other === id ? self : imagine(self, other)])),
-    links,
+    links: healthyLinks(ids),
     messages: [],
     clients: {},
     violations: [],

@@ -84,6 +84,7 @@ function showExamples(title, send) {
  */
 export function createExamplesMenu(top, send) {
   let title = "";
+  const hasExamples = listExamples().length > 0;
   const label = t("Title and your examples");
   const node = mount(button(html`<span>${t("Your examples")}</span>${icon("chevd")}`, () => showExamples(title, send), {
     look: "sm ghost examples-button",
@@ -96,7 +97,8 @@ export function createExamplesMenu(top, send) {
   return {
     update(vm) {
       title = vm.exampleTitle ?? "";
-      const isHidden = !vm.state || !mayAnnotate(vm) || Boolean(vm.lesson || vm.projector || vm.challenge);
+      const isEmpty = !hasExamples && !title && !vm.notes?.length && vm.edge.position === 0;
+      const isHidden = isEmpty || !vm.state || !mayAnnotate(vm) || Boolean(vm.lesson || vm.projector || vm.challenge);
       if (node.hidden !== isHidden) node.hidden = isHidden;
     },
   };

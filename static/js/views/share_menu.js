@@ -71,6 +71,9 @@ export function createShareMenu(button, send, current) {
     // Only a presenter adds a run from a class or a lesson.
     const isOwnRun = vm?.role === "control" && (inAssignment ? inAssignment.hasSlide : !lesson);
     const addsToLecture = isOwnRun && isSimulated && !isPreview && !staticSite() && !document.body.dataset.inEditor;
+    const linkLabel = vm?.notes?.length && !isPreview
+      ? t("Copy a link to this example")
+      : t("Copy a link to this moment");
     const content = html`
       <p class="menu-h">
         <b>${t("Save or share")}</b>
@@ -79,7 +82,7 @@ export function createShareMenu(button, send, current) {
       <ul role="none">
         ${savesWork && item("download", t("Save my work…"), { type: "save_work" }, ".html")}
         ${!recorded && item("camera", t("Save a picture…"), { type: "save_picture" })}
-        ${!recorded && item("link", t("Copy a link to this moment"), { type: "copy_link" })}
+        ${!recorded && item("link", linkLabel, { type: "copy_link" })}
         ${addsToLecture && item("users", t("Add to a lecture…"), { type: "add_to_lecture" })}
         ${isSimulated && item("cast", t("Embed in a page or slides…"), { type: "embed" })}
         ${listed.map(download)}

@@ -57,7 +57,7 @@ function choices(vm, send) {
     },
     {
       says: t("Add a note"),
-      isOffered: hasTools && mayAnnotate(vm) && Boolean(lesson || projector),
+      isOffered: hasTools && mayAnnotate(vm),
       key: "Shift+N",
       does: () => send({ type: "add_note" }),
     },

@@ -170,7 +170,8 @@ export function createTransport(send) {
         start,
       );
       const buttons = guard([live, vm.branches.length, !vm.compare, !vm.recorded], () => runButtons(vm, send));
-      const mayNote = mayAnnotate(vm) && !vm.lesson && !vm.projector;
+      const mayNote = mayAnnotate(vm) && !vm.lesson && !vm.projector &&
+        (vm.edge.position > 0 || Boolean(vm.notes?.length));
       render([guard([mayNote], () => mayNote && noteButton(send)), clock(vm), picker.node, buttons], end);
     },
   };

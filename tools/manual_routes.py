@@ -22,7 +22,7 @@ AREAS: Final = {
     "sign-in": r"/api/(instructor|session)|/sign-in",
     "rooms": r"/api/(rooms|saved-work|progress)",
     "graded problems": r"/api/(homework/ID|courses/ID/me/assignments/ASSIGNMENT)/problems",
-    "lectures": r"/api/(classes|lists)",
+    "lectures": r"/api/(classes|lectures|lists)",
     "homework": r"/api/(homework|qr)",
     "platforms": r"/lti/|/api/courses/.*/platform",
     "students": r"/api/courses/ID/(me|welcome|sign-in|sign-out|qr)\b",

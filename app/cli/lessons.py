@@ -49,6 +49,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     new.add_argument(
         "--lesson", metavar="DIR", type=Path, help="the folder of its lesson, such as lessons/04-mine (a new lesson)"
     )
+    new.add_argument("--from", dest="script", metavar="SCRIPT", help="a run with notes, which become its steps")
     new.set_defaults(execute=execute_new)
     translated = tasks.add_parser(
         "translated",
@@ -64,16 +65,6 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         help="such as 01-an-election/scenario.zh-CN.md",
     )
     translated.set_defaults(execute=execute_translated)
-    record = tasks.add_parser(
-        "record",
-        help="turn a trace into a scenario",
-        description="Writes a trace as a scenario: setup, solution, and a text for you to fill in.",
-    )
-    record.add_argument("trace", metavar="TRACE", help="a file from the lab, or from `run --trace`")
-    record.add_argument(
-        "--out", metavar="DIR", type=Path, required=True, help="its folder, such as lessons/04-mine/02-what-i-did"
-    )
-    record.set_defaults(execute=execute_record)
 
 
 def _add_selection(task: argparse.ArgumentParser) -> None:
@@ -138,32 +129,28 @@ def execute_sheets(args: argparse.Namespace) -> int:
 
 
 def execute_new(args: argparse.Namespace) -> int:
-    """Create a scenario from the template and return the exit code."""
-    from app.learning.lesson_tools.scaffold import ScaffoldError, place_for, template
+    """Create a scenario from the template or from a script, and return the exit code."""
+    from app.learning.lesson_tools.scaffold import place_for, template
 
     try:
         place = place_for(args.slug, args.lesson)
-        return _write(place, template(place.slug))
-    except ScaffoldError as error:
+        return _write(place, _convert(args.script, place.slug) if args.script else template(place.slug))
+    except (FileError, ValueError) as error:
         print_error(f"orbital-raft: {error}")
         return BAD_INPUT
 
 
-def execute_record(args: argparse.Namespace) -> int:
-    """Create a scenario from a trace and return the exit code."""
-    from app.learning.lesson_tools.record import RecordError, scenario_files
-    from app.learning.lesson_tools.scaffold import ScaffoldError, check_place
-    from raft_core.trace.read import MAX_TRACE_BYTES, TraceError, read_trace
+def _convert(path: str, slug: str) -> Files:
+    """Return the files of the scenario that a script's notes make. Raises FileError and ValueError."""
+    from app.common.wire.material import MAX_ARCHIVE_BYTES
+    from app.learning.lesson_tools.scaffold import title_of
+    from app.teaching.drafts.examples import draft_of
+    from app.teaching.drafts.playing import play
+    from app.teaching.drafts.texts import DraftLabels
+    from app.teaching.drafts.writing import write_scenario
 
-    try:
-        place = check_place(args.out)
-        trace = read_trace(read_text(args.trace, MAX_TRACE_BYTES))
-        return _write(place, scenario_files(trace, place.slug))
-    except (TraceError, RecordError) as error:
-        print_error(f"orbital-raft: {args.trace}: {error}")
-    except (FileError, ScaffoldError) as error:
-        print_error(f"orbital-raft: {error}")
-    return BAD_INPUT
+    draft = draft_of(read_text(path, MAX_ARCHIVE_BYTES), DraftLabels.play(), title_of(slug))
+    return write_scenario(draft, play(draft), slug)
 
 
 def execute_translated(args: argparse.Namespace) -> int:

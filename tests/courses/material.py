@@ -20,7 +20,7 @@ def draft():
     step = {
         "title": "One server down",
         "text": "S3 is about to crash.",
-        "buttons": [dict(button) for button in BUTTONS],
+        "buttons": [button | {"run": ""} for button in BUTTONS],
         "goals": [{"text": "S3 is down", "condition": "not S3.up"}],
         "question": {
             "prompt": "Will the write commit?",
@@ -28,6 +28,7 @@ def draft():
             "answer": 0,
             "options": options,
             "is_ordered": False,
+            "asked_after": 0,
         },
         "figure": None,
     }

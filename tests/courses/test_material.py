@@ -135,7 +135,7 @@ def test_an_uploaded_lesson_is_published_and_downloaded_unchanged(term, tmp_path
 
 def test_draft_with_too_many_steps_is_refused_with_the_limit(serve):
     author, content = Author(Term.create(serve())), draft()
-    content["steps"] = content["steps"][:1] * 13
+    content["steps"] = content["steps"][:1] * 51
     error = author.who.ask("PUT", author.path, {"base": author.version, "version": "b", "content": content}, 422)
-    assert error["says"].endswith("steps: at most 12 entries are allowed.")
+    assert error["says"].endswith("steps: at most 50 entries are allowed.")
     assert not error.get("legal")

@@ -1,7 +1,8 @@
-"""The editor's drafts: recording, problems, the files that are written, and archives."""
+"""The editor's drafts: problems, the files that are written, and archives."""
 
 import gc
 import io
+import re
 import signal
 import time
 import zipfile
@@ -16,8 +17,8 @@ from app.learning.lesson_tools.trial import solve
 from app.learning.lessons.document import feedback
 from app.learning.lessons.history import read_revision
 from app.learning.lessons.render import plain_html
-from app.teaching.drafts import archive, buttons, jobs, playing
-from tests.courses.material import SETUP, draft
+from app.teaching.drafts import archive, jobs
+from tests.courses.material import draft
 
 HOSTILE = [
     "<img src=x onerror=alert(1)> &amp; *a* _b_ `c` \\",
@@ -47,67 +48,29 @@ def zipped(files, method=zipfile.ZIP_DEFLATED):
     return content.getvalue()
 
 
-@pytest.mark.parametrize(("in_script", "in_lesson"), [("", " edition=3"), (" edition=2", "")])
-def test_a_run_becomes_buttons_and_a_longer_run_adds_to_them(in_script, in_lesson):
-    script = f"{SETUP}{in_script}\nrun 1s\ntimeout S1\nrun 4s\ncrash S2\ncrash S3\n"
-    content = draft()
-    first = buttons.record(Draft.model_validate(content), script)
-    assert not first["continues"]
-    assert [tuple(button.values()) for button in first["buttons"]] == [
-        ("Let time pass", "", 1_000),
-        ("Let S1 time out", "timeout S1", 4_000),
-        ("Crash S2, S3", "crash S2; crash S3", 5_000),
-    ]
-    assert first["setup"] == f"{SETUP}{in_lesson}\n", "the lesson keeps the edition of the run"
-    content["setup"], content["steps"][0]["buttons"] = first["setup"], first["buttons"]
-    more = buttons.record(Draft.model_validate(content), f"{script}run 5s\nrestart S2\nrun 2s\n")
-    assert more["continues"]
-    assert more["buttons"] == [{"label": "Restart S2", "script": "restart S2", "wait_ms": 2_000}]
-
-
-@pytest.mark.parametrize("seed", range(3))
-def test_idle_time_is_left_out_of_a_run_and_every_button_keeps_its_effect(seed):
-    def ends(setup, recorded):
-        steps = [draft()["steps"][0] | {"buttons": [button]} for button in recorded]
-        return [
-            each.targets
-            for each in playing.play(Draft.model_validate(draft() | {"setup": setup, "steps": steps})).steps
-        ]
-
-    setup = f"cluster S1 S2 S3 S4 S5 seed={seed} timing=classroom"
-    played = [("timeout S1", 34_006), ("client c1 put x 1", 41_000), ("crash S1", 60_000), ("restart S1", 30_000)]
-    script = setup + "".join(f"\n{action}\nrun {wait_ms}ms" for action, wait_ms in played)
-    recorded = buttons.record(Draft.model_validate(draft()), script)["buttons"]
-    assert [button["script"] for button in recorded] == [action for action, _ in played]
-    assert sum(button["wait_ms"] for button in recorded) < sum(wait_ms for _, wait_ms in played) / 2
-    assert recorded[-1]["wait_ms"] <= 5_000
-    unchanged = [button | {"wait_ms": wait_ms} for button, (_, wait_ms) in zip(recorded, played, strict=True)]
-    assert ends(setup, recorded) == ends(setup, unchanged)
-
-
-def test_a_wait_is_kept_while_something_happens():
-    script = f"{SETUP}\ncrash S1\ncrash S2\nrun 40s"
-    (button,) = buttons.record(Draft.model_validate(draft()), script)["buttons"]
-    assert button["wait_ms"] == 40_000, "the last server keeps starting elections"
-
-
 def test_all_problems_are_reported_at_once_each_at_its_field():
     content = draft()
     step = content["steps"][0]
     content["title"], step["text"] = "", "word " * 50 + "§5.9"
     step["buttons"].append({"label": "[Again]", "script": "crash S3", "wait_ms": 0})
-    step["goals"] += [{"text": "a", "condition": each} for each in ("leader != none", "not S2.up", "S3.down", "S7.up")]
-    step["question"] |= {"answer": 1, "prompt": "{x}?"}
-    step["question"]["options"][0]["feedback"] = " "
+    step["goals"] += [{"text": "a", "condition": each} for each in ("S1.up", "not S2.up", "S3.down", "S7.up")]
+    step["question"] |= {"answer": 1, "prompt": " "}
     found = problems_of(content)
     assert {field.removeprefix("steps.0.") for field, _ in found} == {
-        *("title", "text", "buttons.3.label", "buttons.3.script"),
+        *("title", "buttons.3.label", "buttons.3.script"),
         *(f"goals.{at}.condition" for at in (1, 2, 3, 4)),
-        *("question.prompt", "question.answer", "question.options.0.feedback"),
+        *("question.prompt", "question.answer"),
     }
     says = "Students who answer “No” will be marked wrong, because “Yes” is what happens."
     assert ("steps.0.question.answer", says) in found
     assert jobs.build(Draft.model_validate(content), "preview", must_pass=False)
+
+
+def test_long_texts_and_unknown_sources_only_warn():
+    content = draft()
+    content["steps"][0]["text"] = "word " * 50 + "§5.9"
+    review = jobs.review(Draft.model_validate(content))
+    assert (review["problems"], [each["field"] for each in review["warnings"]]) == ([], ["steps.0.text"] * 2)
 
 
 @pytest.mark.slow
@@ -176,23 +139,18 @@ def test_a_figure_is_at_the_end_of_the_last_button(ends_by, wait_ms, then_asks, 
     (scenario,) = lesson_of(content).scenarios
     trial = play_to_end_of(scenario, 0)
     figure = trial.progress.figures[0]
-    assert (figure.position, trial.branch.now_us) == (trial.branch.last_position, (4_000 + wait_ms) * 1_000)
+    assert figure.position == trial.branch.last_position
+    assert trial.branch.now_us <= (4_000 + wait_ms) * 1_000 < trial.session.next_due_us(trial.branch)
     assert [(note.targets, note.says) for note in figure.notes] == [
         (("S3",), "S3 is down."),
         (("S1:2",), "Two servers have it."),
     ]
-    assert figure.notes[0].holds == "not S3.up"
     assert plain_html(scenario.steps[0].reveal) == "Two of three are enough."
 
 
 def test_the_problems_of_a_figure_are_reported_and_it_can_still_be_previewed():
     content = with_figure(("S1:9", "{x}"), ("S2", " "), conclusion="word " * 46)
-    content["steps"].append(content["steps"][0] | {"buttons": [], "goals": [], "question": None})
-    fields = {field for field, _ in problems_of(content)}
-    assert {field.removeprefix("steps.0.figure.") for field in fields if field.startswith("steps.0")} == {
-        *("notes.0.target", "notes.0.text", "notes.1.text", "conclusion")
-    }
-    assert "steps.1.figure.notes" in fields
+    assert {field for field, _ in problems_of(content)} == {"steps.0.figure.notes.0.target"}
     assert jobs.build(Draft.model_validate(content), "preview", must_pass=False)
 
 
@@ -200,13 +158,14 @@ def test_the_problems_of_a_figure_are_reported_and_it_can_still_be_previewed():
 def test_a_note_and_a_conclusion_stay_text(text):
     content = Draft.model_validate(with_figure(("S1", text), conclusion=text))
     (step,) = read_revision(jobs.build(content, "mine", must_pass=False)).scenarios[0].steps
-    assert [note.says for note in step.figure.notes] == [text.replace("{", "(").replace("}", ")")]
+    assert [note.says for note in step.figure.notes] == [text]
     assert plain_html(step.reveal) == text
 
 
 def test_a_draft_that_was_stored_without_figures_opens():
     content = draft()
-    del content["steps"][0]["figure"]
+    (step,) = content["steps"]
+    del step["figure"], step["question"]["asked_after"], step["buttons"][0]["run"]
     assert Draft.model_validate(content) == Draft.model_validate(draft())
 
 
@@ -235,7 +194,7 @@ def test_typed_text_stays_text(text):
     assert read.text.split("\n") == [text, text, "[x]{crash S1}", label, "Crash S3", "Write x = 1"]
     assert plain_html(read.html).startswith(text)
     assert not any(tag in read.html for tag in ("<img", "<a", "<em", "<code", "<hr"))
-    assert (len(read.acts), len(read.goals), read.question.points) == (3, 1, 1)
+    assert (len(read.acts), len(read.goals), read.question.points) == (3, 2, 1)
 
 
 @pytest.mark.parametrize("script", ['client c1 put x "}; crash S1"', "crash S1\nexpect leader = S9", "run 9s"])
@@ -253,8 +212,9 @@ def test_the_file_name_is_safe_ascii(title, name):
 def test_an_option_that_is_true_from_the_start_is_reported():
     folder = archive.unpack(jobs.download(Draft.model_validate(draft()))[1])
     path = "01-scenario/scenario.md"
-    lines = [line for line in folder.files[path].split("\n") if not line.startswith(("after:", "wait:"))]
-    folder.files[path] = "\n".join(lines).replace("when: otherwise", "when: committed.x = none")
+    text = folder.files[path].replace("::: vote", "::: predict")
+    text = re.sub(r"when: events.*\n", "", text).replace("::: option a\n", "::: option a\nwhen: committed.x = 1\n")
+    folder.files[path] = text.replace("::: option b\n", "::: option b\nwhen: committed.x = none\n")
     uploaded = jobs.upload(archive.pack(folder))
     assert uploaded == folder
     (problem,) = jobs.review(uploaded)["problems"]

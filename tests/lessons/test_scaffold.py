@@ -1,4 +1,4 @@
-"""Tests for creating scenarios with `lessons new` and `lessons record`."""
+"""Tests for creating scenarios with `lessons new`."""
 
 from __future__ import annotations
 
@@ -89,54 +89,12 @@ def test_authoring_guide_quotes_the_template_verbatim() -> None:
 # Record.
 
 
-def recorded(script: str = DID) -> Path:
-    Path("did.raft").write_text(script, encoding="utf-8")
-    trace = Path("did.trace.jsonl")
-    assert main(["run", "did.raft", "--trace", str(trace)]) == 0
-    return trace
-
-
-def test_recorded_run_becomes_a_valid_scenario() -> None:
-    trace = recorded()
-    assert main(["lessons", "record", str(trace), "--out", "lessons/01-mine/01-what-i-did"]) == 0
+def test_a_script_with_notes_becomes_a_valid_scenario(capsys: pytest.CaptureFixture[str]) -> None:
+    Path("did.raft").write_text(DID.replace("crash S2", 'note "x is committed." at=S2\ncrash S2') + 'note "Over."')
+    assert main(["lessons", "new", "what-i-did", "--from", "did.raft"]) == 0
     assert problems("lessons") == []
     (scenario,) = only_lesson(load(Path("lessons"))).scenarios
-    assert scenario.title == "What i did"
-    titles = [goal.title for goal in scenario.goals]
-    assert titles[0] == "S2 leads"
-    assert len(titles) == 3
-    assert scenario.solution.splitlines()[1] == "timeout S2"
-    assert "crash S2" in scenario.solution
-
-
-def test_events_that_need_no_action_do_not_become_goals() -> None:
-    trace = recorded("cluster S1 S2 S3 seed=3 timing=classroom\nrun 20s\n")
-    assert main(["lessons", "record", str(trace), "--out", "lessons/01-mine/01-nothing"]) == 0
-    (scenario,) = only_lesson(load(Path("lessons"))).scenarios
-    assert scenario.goals == ()
-    assert problems("lessons") == []
-
-
-def test_existing_file_is_not_overwritten(capsys: pytest.CaptureFixture[str]) -> None:
-    trace = recorded()
-    arguments = ["lessons", "record", str(trace), "--out", "lessons/01-mine/01-what-i-did"]
-    assert main(arguments) == 0
-    assert main(arguments) == 2
-    assert normpath("01-what-i-did/scenario.md already exists") in capsys.readouterr().err
-
-
-@pytest.mark.parametrize(
-    ("change", "says"),
-    [
-        (("crash S2", "crash S3"), "the trace differs from its replay at event"),
-        (('"type":"end"', '"type":"and"'), "is not a line type"),
-    ],
-)
-def test_invalid_trace_exits_with_status_2(
-    change: tuple[str, str], says: str, capsys: pytest.CaptureFixture[str]
-) -> None:
-    trace = recorded()
-    trace.write_text(trace.read_text(encoding="utf-8").replace(*change), encoding="utf-8")
-    assert main(["lessons", "record", str(trace), "--out", "lessons/01-mine/01-what-i-did"]) == 2
-    assert says in capsys.readouterr().err
-    assert not Path("lessons").exists()
+    assert (scenario.title, len(scenario.steps)) == ("What i did", 2)
+    Path("did.raft").write_text("cluster S1\ncrush S1")
+    assert main(["lessons", "new", "broken", "--from", "did.raft"]) == 2
+    assert "crush" in capsys.readouterr().err

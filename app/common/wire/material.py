@@ -9,9 +9,10 @@ from pydantic import Field
 from app.common.wire.course.assignments import Reading
 from app.common.wire.course.base import CourseRequest
 
-MAX_STEPS: Final = 12
+MAX_STEPS: Final = 50
 MAX_BUTTONS: Final = 60
 MAX_WAIT_MS: Final = 120_000
+MAX_RUN_LENGTH: Final = 50_000
 MAX_FILES: Final = 100
 MAX_ARCHIVE_BYTES: Final = 512 * 1024
 """The maximum size of a lesson's ZIP archive, and of all the files in it."""
@@ -22,11 +23,15 @@ Token = Annotated[str, Field(max_length=40)]
 
 
 class DraftButton(CourseRequest):
-    """A button that carries out Raft script, which may be empty, and then lets time run."""
+    """A button that carries out Raft script, which may be empty, and then lets time run.
+
+    Before that, it plays the `run` between two notes, which is Raft script with one directive on each line.
+    """
 
     label: Line
     script: Line
     wait_ms: int = Field(ge=0, le=MAX_WAIT_MS)
+    run: str = Field("", max_length=MAX_RUN_LENGTH)
 
 
 class DraftGoal(CourseRequest):
@@ -45,22 +50,24 @@ class DraftOption(CourseRequest):
 
 
 class DraftQuestion(CourseRequest):
-    """A question. `answer` is the index of the right option. If it `is_fixed`, the conditions are ignored.
+    """A question. `answer` is the index of the right option, or null in an opinion poll.
 
-    Students see the options shuffled, unless the question `is_ordered`.
+    If it `is_fixed`, the conditions are ignored. Students see the options shuffled, unless the question `is_ordered`.
+    It is `asked_after` this many of its step's events.
     """
 
     prompt: Paragraphs
     is_fixed: bool
-    answer: int = Field(ge=0, le=3)
-    options: list[DraftOption] = Field(min_length=2, max_length=4)
+    answer: int | None = Field(ge=0, le=5)
+    options: list[DraftOption] = Field(min_length=2, max_length=6)
     is_ordered: bool = False
+    asked_after: int = Field(0, ge=0)
 
 
 class DraftNote(CourseRequest):
-    """A sentence on the picture. `target` is a server, such as `S1`, or one of its entries, such as `S1:4`."""
+    """A sentence on the picture. `target` lists what it points at, such as `S1 S2:4`."""
 
-    target: Token
+    target: Annotated[str, Field(max_length=400)]
     text: Line
 
 
@@ -119,17 +126,49 @@ class Publication(CourseRequest):
 
 
 class RecordedRun(CourseRequest):
-    """A run from the lab as Raft script, to be turned into buttons."""
+    """A run from the lab as Raft script, with its notes."""
 
-    script: str = Field(max_length=50_000)
+    script: str = Field(max_length=MAX_ARCHIVE_BYTES)
 
 
 class Recording(TypedDict):
-    """The buttons of a run. If it `continues` the draft's own run, they are only the additional ones."""
+    """A run as a draft. If it `continues` the edited draft's run, it has only the additional steps."""
 
-    setup: str
-    buttons: list[DraftButton]
+    draft: Draft
     continues: bool
+
+
+class NewExample(RecordedRun):
+    """A run to add to a lecture. It `replaces` the one with the same title, unless that has been presented.
+
+    `title` is used if the run has none of its own.
+    """
+
+    title: str = Field("", max_length=100)
+    replaces: bool = False
+
+
+class AddedExample(TypedDict):
+    """The material that was made of a run, and its scenario."""
+
+    material: str
+    lesson: str
+    scenario: str
+
+
+class OpenLecture(TypedDict):
+    """A lecture that takes examples. `running` is its ID once it has started.
+
+    `replaceable` has the titles of its examples that haven't been presented.
+    """
+
+    course: str
+    course_title: str
+    assignment: str
+    title: str
+    running: str | None
+    starts: int | None
+    replaceable: list[str]
 
 
 class OfferedProblem(TypedDict):
@@ -222,9 +261,10 @@ class StepOffers(TypedDict):
 
 
 class Review(TypedDict):
-    """The result of checking material. `script` reproduces a draft's run in the lab."""
+    """The result of checking material. Only `problems` prevent publishing. `script` reproduces a draft's run."""
 
     problems: list[FieldProblem]
+    warnings: list[FieldProblem]
     conditions: list[Condition]
     steps: list[StepOffers]
     script: str

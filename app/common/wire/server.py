@@ -639,7 +639,7 @@ class Goals(ServerFrame):
     one of the questions in `shown_outcomes` would be late, and earn no points. `locked_answers` has the choices that
     the learner has locked in during other runs, by question. They replace any answer in this one. The `unasked`
     questions have not come up since a step was opened. If one was answered before, its text describes a moment that is
-    yet to come.
+    yet to come. `left_at` is the position at which the branch has left the scenario's fixed run.
     """
 
     type: Literal["goals"] = "goals"
@@ -657,6 +657,7 @@ class Goals(ServerFrame):
     shown_outcomes: list[str] = OPTIONAL
     locked_answers: dict[str, str] = OPTIONAL
     unasked: list[str] = OPTIONAL
+    left_at: int = OMITTED
 
 
 class Option(Document):

@@ -55,6 +55,7 @@ from app.lab.live.challenges import goal_verdict, near_miss_frame
 from app.lab.live.counterexample_search import CounterexampleSearch, plan_for
 from app.lab.live.diagnosis import diagnosis_frame
 from app.lab.live.directives import count_steps, run_directive
+from app.lab.live.fixed_runs import return_to_run, stop_at
 from app.lab.live.lesson_actions import (
     act_of,
     end_of_test,
@@ -81,6 +82,7 @@ from app.learning.explain.why import explain, list_chain
 from app.learning.lessons.acts import is_no_op
 from app.learning.lessons.designing import WHO
 from app.learning.lessons.lab_moves import LAB_MOVES
+from app.learning.lessons.marks import LEARNER
 from raft_core.script import ScriptError, parse_directive
 from raft_core.script.directive import Action, Query, Watch
 from raft_core.script.notes import Annotation
@@ -303,6 +305,8 @@ async def act(room: Room, viewer: Viewer, frame: Act) -> ServerFrame:
         return Accepted(request=frame.request, branch=branch.id, position=len(wanted.lines))
     room.clock.set_speed(frame.speed, is_auto=frame.auto)
     room.clock.pauses_for_texts = frame.pauses
+    if wanted.to is not None:
+        return await _play_fixed_run(room, viewer, frame, wanted.to)
     began = next(each for each in (frame.began, position, branch.last_position) if each is not None)
     ran = room.clock.playing
     if ran:
@@ -338,6 +342,16 @@ async def act(room: Room, viewer: Viewer, frame: Act) -> ServerFrame:
     elif ran:
         room.clock.play_until(room.clock.moment, starts_paused=has_verdict)
     return Accepted(request=frame.request, branch=branch.id, position=branch.last_position)
+
+
+async def _play_fixed_run(room: Room, viewer: Viewer, frame: Act, end: int) -> ServerFrame:
+    _check_rate(room, viewer)
+    room.check_steps()
+    room.clock.pause()
+    async with room.writing():
+        return_to_run(room, room.guide, end)
+    room.clock.play_until(stop_at(end, LEARNER))
+    return Accepted(request=frame.request, branch=room.branch.id, position=room.branch.last_position)
 
 
 async def _let_lab_move(room: Room, viewer: Viewer, branch: Branch, position: int | None, line: str) -> None:

@@ -146,6 +146,18 @@ class Guide:
             self._answered_at[branch.id] = {
                 question: min(position, branch.fork_position) for question, position in answered.items()
             }
+            self.catch_up(branch)
+
+    def catch_up(self, branch: Branch) -> None:
+        """Finish the steps of a fixed run that end at the branch's position, and only waited for an answer."""
+        if self.scenario.run is not None:
+            self.observe(branch)
+
+    def left_run_at(self, branch: Branch) -> int | None:
+        """Return the first position at which a branch differs from the fixed run, even if it has yet to get there."""
+        run, void_at = self.scenario.run or {}, self._progress[branch.id].void_at
+        action = run.get(branch.last_position + 1)
+        return action.position if void_at is None and action is not None and branch.now_us > action.time_us else void_at
 
     def progress(self, branch: Branch) -> Progress:
         """Return the learner's progress on a branch."""
@@ -158,6 +170,9 @@ class Guide:
 
     def unexpected(self, branch: Branch) -> list[Recorded]:
         """Return the learner's interventions on a branch that the lesson did not ask for."""
+        if self.scenario.run is not None:
+            # They do no harm, because the next button returns to the run.
+            return []
         began, records = self._progress[branch.id].began, self._session.timeline.recorded(branch)
         return unexpected_records(self.scenario, began, records, lambda position: self._leader_at(branch, position))
 
@@ -265,6 +280,7 @@ class Guide:
         self._note_answer(answered)
         if answered_s is not None:
             self._answered_s[question] = answered_s
+        self.catch_up(branch)
         return answered
 
     def _note_answer(self, question: Question) -> None:
@@ -360,6 +376,7 @@ class Guide:
             figures=self._figures(branch),
             shown_outcomes=self.shown_outcomes(),
             **({"locked_answers": locked} if (locked := self.locked_answers()) else {}),
+            **({"left_at": progress.void_at} if self.scenario.run is not None and progress.void_at else {}),
             **self.visited.frame_fields(branch.id),
         )
 
@@ -411,10 +428,12 @@ class Guide:
     def as_if(self, branch: Branch, question: str, choice: str | None) -> tuple[bool | None, str | None]:
         """Return whether a choice would have been correct, and its feedback.
 
-        Both are None until the outcome is known.
+        Both are None until the outcome is known, and for an opinion.
         """
         answer = self._progress[branch.id].as_if(question, choice)
-        return (answer.correct, feedback(answer)) if answer is not None else (None, None)
+        if answer is None or answer.question.is_opinion:
+            return None, None
+        return answer.correct, feedback(answer)
 
     def answers(self, branch: Branch) -> dict[str, tuple[str | None, bool | None]]:
         """Return each answer's choice and whether it was correct, by question ID. A late one counts as a skip."""

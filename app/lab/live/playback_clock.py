@@ -39,10 +39,14 @@ UNWATCHED_PAUSE_S: Final = 30.0
 
 @dataclass(slots=True, frozen=True)
 class StopPoint:
-    """A point at which playback stops: a condition, a time, or a condition with a deadline."""
+    """A point at which playback stops: a condition, a time, or a condition with a deadline.
+
+    With `repeats_as`, playback does the actions of the lesson's fixed run on the way, under this name.
+    """
 
     holds: Callable[[View], bool] | None = None
     time_us: int | None = None
+    repeats_as: str = ""
 
     def has_come(self, session: Session, branch: Branch) -> bool:
         """Return whether the condition holds or the time is reached."""
@@ -203,8 +207,8 @@ class PlaybackClock:
             self.hold()
 
     def hold_for_figure(self, *, is_turn: bool) -> None:
-        """End playback at a step's figure. An action that plays for a given time ends by itself."""
-        is_timed = self.moment is not None and self.moment.holds is None and not is_turn
+        """End playback at a step's figure. An action that plays for a time, or to an event, ends by itself."""
+        is_timed = self.moment is not None and (self.moment.repeats_as or (self.moment.holds is None and not is_turn))
         if self.pauses_for_texts and (self.playing or self._interrupted) and not is_timed:
             self.moment = None
             self.hold()
@@ -221,7 +225,7 @@ class PlaybackClock:
             return
         from_us, passed_s = room.branch.now_us, self._passed_s(MAX_WAIT_S)
         until_us, due_us = self._pace.time_after(from_us, passed_s), self._next_us()
-        room.session.advance(room.branch, until_us if due_us is None else min(until_us, due_us - 1))
+        room.branch.now_us = max(from_us, until_us if due_us is None else min(until_us, due_us - 1))
         # Carry the remaining time over to the next tick. Otherwise every action would slow the run down.
         self._updated_at -= passed_s - self._pace.real_s(from_us, room.branch.now_us)
         room.publish_time()

@@ -80,6 +80,7 @@ def answered(room: Room, question: Question) -> None:
     if question.rewinds:
         # The branch has just skipped the step with the attack.
         room.broadcast.post(guide.goals(branch), "goals", for_newcomers=True)
+    room.tell_progress()
     for step in room.session.catch_up(branch):
         room.take(step)
     room.clock.go_on()

@@ -104,3 +104,6 @@ def _answer(room: Room, answers: RecordedAnswers, position: int) -> None:
         with contextlib.suppress(RequestError):
             choice = given.choice or given.late_choice or None
             room.guide.answer(room.branch, given.question, choice, given.answered_s, is_late=bool(given.late_choice))
+            if room.guide.scenario.run is not None:
+                room.tell_progress()
+                _answer(room, answers, position)

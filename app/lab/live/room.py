@@ -47,9 +47,11 @@ from app.lab.live.shared_runs import SharedRuns
 from app.lab.live.turns import wait_for_turn
 from app.lab.live.viewer import Role, Viewer
 from app.lab.saving.generations import Generations
+from app.lab.saving.records import DirectiveRun
 from app.lab.saving.room_log import NullRoomLog
 from app.learning.lessons import Changes, Lesson, Question
 from app.learning.lessons import Scenario as LessonScenario
+from app.learning.lessons.fixed_run import FixedAction
 from app.learning.lessons.marks import LEARNER
 from app.learning.lessons.model import InTurns
 from raft_core import ENGINE_VERSION
@@ -351,7 +353,7 @@ class Room:
         while True:
             self.check_steps()
             limit_us = self.next_due_us() if until_us is None else until_us
-            step = self.session.advance(branch, limit_us) if limit_us is not None else None
+            step = self._advance(limit_us) if limit_us is not None else None
             if step is None:
                 return "reached"
             if self.take(step) or stop(step):
@@ -359,6 +361,27 @@ class Room:
             if monotonic() > deadline:
                 self.log.follow(branch)
                 return "unfinished"
+
+    def _advance(self, until_us: int) -> Step | None:
+        """Take the active branch's next step if it is due by a time. It may be an action of the lesson's fixed run."""
+        branch, action, moment = self.branch, self._next_action(), self.clock.moment
+        if action is None or moment is None:
+            return self.session.advance(branch, until_us)
+        branch.now_us = max(branch.now_us, min(action.time_us, until_us))
+        if action.time_us > until_us:
+            return None
+        self.log.note_action(branch, DirectiveRun(branch=branch.id, directive=action.directive, who=moment.repeats_as))
+        step = action.take(self.session, branch, moment.repeats_as)
+        if step is None:
+            self.clock.moment = None
+            self.clock.hold("in_vain")
+        return step
+
+    def _next_action(self) -> FixedAction | None:
+        moment, guide, branch = self.clock.moment, self.guide, self.branch
+        if moment is None or not moment.repeats_as or guide is None or guide.left_run_at(branch) is not None:
+            return None
+        return (guide.scenario.run or {}).get(branch.last_position + 1)
 
     def publish_time(self) -> None:
         """Report the current simulated time to the journal and the viewers. Reports without new steps are throttled."""
@@ -441,6 +464,11 @@ class Room:
         if changes or changes.asked_again or branch.last_position == 0:
             self.broadcast.post(guide.goals(branch), "goals", for_newcomers=True)
             self.notify_owner()
+        moment = self.clock.moment
+        if moment is not None and moment.repeats_as and guide.progress(branch).void_at is not None:
+            self.clock.moment = None
+            self.clock.hold()
+            self.tell_pace(None)
         if (held := guide.held(branch)) is not None:
             self.clock.hold_for(held)
         elif changes.figures:
@@ -465,6 +493,13 @@ class Room:
         decision = test.decision or test.difference if test is not None else None
         return decision is not None and decision.position == self.branch.last_position
 
+    def tell_progress(self) -> None:
+        """Send the goals and questions of a fixed run, in which an answer or a fork can end a step."""
+        if self.guide is not None and self.guide.scenario.run is not None:
+            for question in self.guide.asked(self.branch):
+                self.tell_question(question)
+            self.tell(self.guide.goals(self.branch), "goals", for_newcomers=True)
+
     def tell_question(self, question: Question) -> None:
         """Send the state of a question to all viewers and to the owner."""
         if self.guide is not None and not self.guide.visited.is_chosen_by_lab(self.branch.id, question):
@@ -483,6 +518,8 @@ class Room:
 
     def next_due_us(self) -> int | None:
         """Return the simulated time of the active branch's next step, or None if no step is scheduled."""
+        if (action := self._next_action()) is not None:
+            return action.time_us
         due = self.session.next_due_us(self.branch)
         return due if due != NEVER else None
 

@@ -16,6 +16,8 @@ def begin_skipping(room: Room, skipped: Skipped) -> None:
     if room.guide is not None:
         for question in room.guide.visited.begin_skipping(room.branch.id, skipped):
             room.tell_question(question)
+        room.guide.catch_up(room.branch)
+        room.tell_progress()
 
 
 def end_skipping(room: Room, step: int | None) -> None:

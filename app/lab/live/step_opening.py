@@ -16,6 +16,7 @@ from typing import Final
 from app.common.errors import RequestError
 from app.lab.live import branching
 from app.lab.live.directives import run_directive
+from app.lab.live.fixed_runs import stop_at
 from app.lab.live.guide import Guide
 from app.lab.live.lesson_actions import end_of_test, line_now, moment_of, schedule_lab_moves
 from app.lab.live.playback_clock import StopPoint
@@ -103,6 +104,9 @@ async def _leave_question(room: Room, guide: Guide, step: int, *, may_skip: bool
     """Close the open question of another step, so that looking back at this branch does not open its vote again."""
     held = guide.held(room.branch)
     if held is None or held.step == step or (held.step < step and not may_skip):
+        return
+    # Closing a later question at the event that reveals it would make the learner's answer late.
+    if held.step > step and any(act.to == room.branch.last_position for act in guide.scenario.steps[held.step].acts):
         return
     await pass_question(room, guide, held)
 
@@ -285,6 +289,12 @@ class _Repetition:
             self._is_running = moment is None
             if moment is not None:
                 await self._play(moment, act.until)
+        if act.to is not None:
+            self._room.clock.moment = stop_at(act.to, who)
+            try:
+                await self._play(self._room.clock.moment)
+            finally:
+                self._room.clock.moment = None
 
     async def _intervene(self, line: str, who: str) -> None:
         room, branch = self._room, self._room.branch

@@ -197,6 +197,8 @@ class _Learner:
             # The lesson may have been edited and no longer offer this answer.
             with suppress(AnswerRefused):
                 progress.answer(given.question, given.choice or given.late_choice or None)
+            if progress.scenario.run is not None:
+                self.observe(world, checks, step, refused_by)
         self.withholds_answers = withholds_answers(progress, world)
 
     def without_spoilers(self) -> Scenario:

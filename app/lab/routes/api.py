@@ -27,7 +27,6 @@ from app.lab.offline.rooms import RoomPages
 from app.lab.routes.bodies import parse_body
 from app.learning.explain.rulebook import rulebook
 from app.learning.explain.sheet import demonstration_document, sheet_document
-from app.learning.lesson_tools.record import scenario_archive
 from app.learning.lessons.document import catalogue_document
 from raft_core import ENGINE_VERSION
 from raft_core.explore.demonstration import list_scripts
@@ -36,7 +35,6 @@ from raft_core.programs.transcript import log_of
 from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Extras
 
-RECORDED = "recorded-run"
 """The placeholder name of a scenario exported from a run. Authors rename the folder."""
 ROOM_BODIES = Legal.room_bodies(
     empty="{}", lesson='{"lesson": "..", "scenario": ".."}', script='{"script": ".."}', trace='{"trace": ".."}'
@@ -197,18 +195,6 @@ def downloads_router(context: LabContext) -> APIRouter:
             says = Errors.no_program_here()
             raise RequestError("not_played", says, where="room", legal=Legal.the_trace(), status=409)
         return _download(await _log_of(shown), f"{shown.stem}.jsonl", "application/x-ndjson")
-
-    @router.get("/api/rooms/{room_id}/scenario")
-    async def scenario(
-        request: Request, room_id: str, key: str = "", branch: str | None = None, preview: str = ""
-    ) -> Response:
-        """Download a branch as a ZIP archive of lesson scenario files."""
-        shown = await _find_run(context, room_id, key, branch, preview)
-        _check_replayable(shown.room)
-        archive = await _workers_for(context, request, shown.room).submit(
-            scenario_archive, await shown.trace(), RECORDED
-        )
-        return _download(archive, f"{shown.stem}.zip", "application/zip")
 
     @router.get("/api/rooms/{room_id}/offline")
     async def offline(

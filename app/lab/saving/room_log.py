@@ -46,6 +46,9 @@ class NullRoomLog:
     async def act(self, branch: Branch, action: EdgeRecord) -> None:
         """Commit an action before it is applied to a branch. Raises RequestError if writing fails."""
 
+    def note_action(self, branch: Branch, action: EdgeRecord) -> None:
+        """Queue an action that is about to be applied, and that the room can repeat if the note is lost."""
+
     def refused(self, branch: Branch, rule: str, directive: str) -> None:
         """Queue a note for a refused directive, which a lesson may depend on."""
 
@@ -133,6 +136,11 @@ class RoomLog(NullRoomLog):
         except RequestError:
             self._pending = [record for record in self._pending if record is not act]
             raise
+        self._marked = None
+
+    def note_action(self, branch: Branch, action: EdgeRecord) -> None:
+        """Queue an action that is about to be applied, without waiting for the disk."""
+        self._pending.append(action.with_edge(self._edge(branch)).to_record(self._stream))
         self._marked = None
 
     async def _write(self, records: list[Record]) -> None:

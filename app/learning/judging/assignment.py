@@ -16,6 +16,7 @@ from types import UnionType
 from typing import Any, Final, get_args, get_origin, get_type_hints
 
 from app.learning.judging.rubric import Rubric, read_rubric
+from app.learning.lessons.fixed_run import FixedAction
 from app.learning.lessons.model import Scenario, Step
 from app.learning.lessons.questions.registry import KINDS
 from app.learning.lessons.revision import NOT_JUDGED, Revision, scenario_fingerprint
@@ -155,6 +156,7 @@ def write_assignment(assignment: GradedLesson) -> dict[str, Any]:
                 "setup": scenario.setup,
                 "fingerprint": scenario.fingerprint,
                 "steps": [_step_document(step) for step in scenario.steps],
+                **({} if scenario.run is None else {"run": [asdict(action) for action in scenario.run.values()]}),
             }
             for scenario in assignment.scenarios
         ],
@@ -202,6 +204,7 @@ def _scenario(document: Mapping[str, Any]) -> Scenario:
         "",
         Path(),
         fingerprint=document.get("fingerprint", ""),
+        run={each["position"]: FixedAction(**each) for each in document["run"]} if "run" in document else None,
     )
     return scenario if all("is_detour" in step for step in document["steps"]) else _restore_detours(scenario)
 

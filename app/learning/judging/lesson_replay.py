@@ -93,7 +93,9 @@ class LessonReplay:
         if changes and step is not None:
             self.says[step.position] = headline(step)
         if self.progress.held is not None or self.progress.repairable is not None:
-            self._answer(world.position)
+            is_answered = self._answer(world.position)
+            if is_answered and self.progress.scenario.run is not None:
+                self._observe(world, checks, step)
 
     def refuse(self, world: World, checks: Checks, declined: Declined) -> None:
         """Update the progress after a rejected action."""
@@ -109,16 +111,17 @@ class LessonReplay:
             return self._reigns
         return [*self._reigns, LeaderTenure(SERVER_NAMES[last.server], last.term, last.from_us, self._now_us)]
 
-    def _answer(self, position: int) -> None:
+    def _answer(self, position: int) -> bool:
         given = self._recorded.due(self.progress, position)
         if given is None:
-            return
+            return False
         try:
             self.progress.answer(
                 given.question, given.choice or given.late_choice or None, is_late=bool(given.late_choice)
             )
         except AnswerRefused as error:
             self.refused_answers.append(str(error))
+        return True
 
     def _watch_leader(self, world: World) -> None:
         now = leader(world)

@@ -75,6 +75,7 @@ def _answer(
     # The prompt of a question that was never asked may name servers that are not known yet.
     has_gaps = _PLACEHOLDER.search(filled(question.prompt, values)) is not None
     prompt = (has_gaps and scenario.steps[question.step].title) or readable(question.prompt, values)
+    prompt = prompt if scenario.run is None else question.prompt
     if answer is not None and answer.is_passed and (vote := replay.given.get(question.id)) and vote.choice:
         # A presenter has skipped the question after this vote, which still counts as participation.
         choice = filled(question.describe(vote.choice), values)

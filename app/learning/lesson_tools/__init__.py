@@ -1,5 +1,5 @@
-"""Tools for lesson authors: scaffolding, recording and checking.
+"""Tools for lesson authors: scaffolding and checking.
 
-Read `check` first: it implements `orbital-raft lessons check` with most of the other modules. `scaffold` and `record`
-create scenarios.
+Read `check` first: it implements `orbital-raft lessons check` with most of the other modules. `scaffold` creates
+scenarios.
 """

@@ -105,7 +105,7 @@ def check_scenario(scenario: Scenario, lesson: Lesson) -> ScenarioReport:
     report = ScenarioReport(
         scenario, warnings=[*style_warnings(scenario), *long_answers(scenario), *unused_recordings(scenario)]
     )
-    report.problems.extend(wording(scenario, lesson.works))
+    (report.problems if scenario.run is None else report.warnings).extend(wording(scenario, lesson.works))
     report.problems.extend(wrong_recordings(scenario))
     report.problems.extend(misquoted_claims(scenario))
     report.problems.extend(unknown_challenge(scenario))
@@ -122,7 +122,8 @@ def check_scenario(scenario: Scenario, lesson: Lesson) -> ScenarioReport:
         if not problem and question.points and trial.progress.asked(question.id) is None:
             problem = " is asked only before a rewind, and only the last branch is graded; give it points: 0"
         (report.problems if problem else report.facts).append(f"question {question.id}{problem or fact}")
-    _idle(scenario, trial, report)
+    if scenario.run is None:
+        _idle(scenario, trial, report)
     _as_written(report)
     if claims is not None:
         report.problems += false_claims(trial, claims)

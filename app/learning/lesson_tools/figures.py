@@ -24,7 +24,8 @@ _NEEDS = {"majority": "stage", "losses": "stage", "commit": "logs", "band": "log
 def false_notes(scenario: Scenario, at: int, progress: Progress, view: View) -> Iterator[str]:
     """Yield the problems of a step's figure, at the moment at which it is taken."""
     step, taken = scenario.steps[at], progress.figures[at]
-    if step.figure is None:
+    # The author of a fixed run has marked what was on the screen.
+    if step.figure is None or (scenario.run is not None and not any(note.holds for note in step.figure.notes)):
         return
     where, views = f"step {step.id}: its figure", step.figure.views or needed_views(scenario.steps, at)
     notes = [filled_note(note, progress.known_in(at), view) for note in step.figure.notes]

@@ -28,7 +28,7 @@ MIN_EXTRA_WORDS: Final = 5
 
 def choice_questions(scenarios: Sequence[Scenario]) -> list[MultipleChoice]:
     """Return the questions that show a list of options."""
-    questions = (question for scenario in scenarios for question in scenario.questions)
+    questions = (question for scenario in scenarios for question in scenario.questions if not question.is_opinion)
     return [question for question in questions if isinstance(question, MultipleChoice) and question.labels()]
 
 

@@ -131,6 +131,21 @@ class _Learner:
             self.trial.observe("", self.choose)
         if act.plays:
             self.play(act)
+        if act.to is not None:
+            self.repeat_run(act.to)
+
+    def repeat_run(self, end: int) -> None:
+        """Play the scenario's fixed run up to a position. Raises _Stuck."""
+        session, branch, run = self.trial.session, self.trial.branch, self.trial.progress.scenario.run or {}
+        while branch.last_position < end:
+            action = run.get(branch.last_position + 1)
+            if action is not None:
+                step = action.take(session, branch, "")
+            else:
+                step = session.advance(branch, session.next_due_us(branch))
+            self.trial.observe("", self.choose)
+            if step is None or self.trial.progress.void_at is not None:
+                raise _Stuck(f"can't repeat the run after event {branch.last_position}")
 
     def play(self, act: StepAction) -> None:
         """Advance time as far as an action specifies."""

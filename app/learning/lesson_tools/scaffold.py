@@ -1,4 +1,4 @@
-"""Creation of scenarios from a recorded run, or from the template in the authoring guide."""
+"""Creation of scenarios from the template in the authoring guide."""
 
 from __future__ import annotations
 
@@ -51,16 +51,6 @@ def place_for(slug: str, lesson: Path | None) -> ScenarioFolder:
     if twins:
         raise ScaffoldError(f"{lesson / twins[0]} already exists; choose another name")
     return ScenarioFolder(_next(lesson, slug))
-
-
-def check_place(scenario: Path) -> ScenarioFolder:
-    """Validate the folder for a new scenario. Raises ScaffoldError if it cannot be used."""
-    _check_name(scenario)
-    _check_name(scenario.parent)
-    there = [name for name in SCENARIO_FILES if (scenario / name).exists()]
-    if there:
-        raise ScaffoldError(f"{scenario / there[0]} already exists; name another folder, or remove it")
-    return ScenarioFolder(scenario)
 
 
 def template(slug: str) -> Files:

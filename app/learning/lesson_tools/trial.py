@@ -88,6 +88,8 @@ class LessonTrial:
             self.claims.observe(self.progress, view, not self.plays_actions or self.progress.held is not None)
         if self.progress.held is not None:
             self.answer(self.progress.held, choose(self.progress.held), choose)
+            if self.progress.scenario.run is not None:
+                self.observe(refused_by, choose)
 
     def answer(self, question: Question, choice: str | None, choose: Chooser) -> None:
         """Answer a question that was asked on this branch."""

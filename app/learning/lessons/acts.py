@@ -3,7 +3,8 @@
 The lab renders an action as a button, and `lessons check` runs it too. An action is a sequence of Raft script lines,
 optionally followed by `play`, `play 2s` or `play until PREDICATE`. `{name}` expands to a remembered value or to the
 current value of a predicate operand, such as `{leader}`. `lead S1` makes a server the leader, whether or not there is
-one already. `rewind` seeks to the start of the step, where the next action starts a new branch.
+one already. `rewind` seeks to the start of the step, where the next action starts a new branch. In a scenario
+with a fixed run, every action is `play to` and an event (see `fixed_run`).
 """
 
 from __future__ import annotations
@@ -42,6 +43,7 @@ NO_OP_RULES: Final = {
 }
 """For each directive, the rule that rejects it when the server is already in the requested state."""
 _NAMES: Final = re.compile(r"\{([^{}]*)\}")
+_PLAY_TO: Final = re.compile(r"play to ([0-9]{1,9})")
 _PLAY: Final = re.compile(r"play(?:\s+until\s+(?P<until>.+)|\s+(?P<time>\S+))?", re.DOTALL)
 
 
@@ -55,7 +57,7 @@ class NoSuchServerError(ValueError):
 
 @dataclass(slots=True, frozen=True)
 class StepAction:
-    """A parsed action. Playback stops at the predicate `until` or after `for_us`, if either is set."""
+    """A parsed action. Playback stops at the predicate `until`, after `for_us` or at the event `to`, if one is set."""
 
     text: str
     lines: tuple[str, ...]
@@ -64,6 +66,7 @@ class StepAction:
     for_us: int | None = None
     rewinds: bool = False
     tries: bool = False
+    to: int | None = None
 
 
 def is_no_op(line: str, rule: str) -> bool:
@@ -76,6 +79,8 @@ def read_act(text: str) -> StepAction:
     text = " ".join(text.split())
     if text == REWIND:
         return StepAction(text, (), rewinds=True)
+    if found := _PLAY_TO.fullmatch(text):
+        return StepAction(text, (), to=int(found[1]))
     lines: list[str] = []
     column = 1
     for part in text.split(";"):
@@ -107,6 +112,9 @@ def check_act(text: str, place: Place, scope: Scope) -> StepAction:
     """Parse an action and validate its directives and predicate. Raises ScriptError."""
     try:
         act = read_act(text)
+        if scope.is_fixed != (act.to is not None):
+            legal = "play to and an event, because the scenario has a run" if scope.is_fixed else LEGAL
+            raise LessonError(Place("", 1, 1), shown(act.text), legal)
         examples = examples_of(act.text, scope)
         for line in act.lines:
             script = _lead_as_timeout(filled(line, examples))

@@ -87,14 +87,18 @@ def remembered(field: BlockField | None) -> Remembered:
 
 @dataclass(slots=True, frozen=True)
 class Scope:
-    """The servers and remembered names that a predicate or text may refer to."""
+    """The servers and remembered names that a predicate or text may refer to.
+
+    In a scenario whose run `is_fixed`, texts need no placeholders, so they can contain braces.
+    """
 
     members: tuple[str, ...]
     known: Remembered = ()
+    is_fixed: bool = False
 
     def inside(self, remember: Remembered) -> Scope:
         """Return a nested scope with additional names, which shadow the outer ones."""
-        return Scope(self.members, tuple({**dict(self.known), **dict(remember)}.items()))
+        return Scope(self.members, tuple({**dict(self.known), **dict(remember)}.items()), self.is_fixed)
 
     def predicate(self, field: BlockField) -> str:
         """Validate a predicate and return its text. Raises ScriptError with the position in the lesson."""
@@ -158,7 +162,7 @@ class Scope:
         """Raise LessonError if the text has a placeholder that is not in scope."""
         known = [name for name, _ in self.known]
         for name in _PLACEHOLDER.findall(text):
-            if name not in known:
+            if name not in known and not self.is_fixed:
                 legal = ", ".join(f"{{{other}}}" for other in known) or "no braces, since nothing is remembered here"
                 raise LessonError(place, shown(f"{{{name}}}"), legal)
 

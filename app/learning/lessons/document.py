@@ -142,6 +142,7 @@ def _step(steps: Sequence[Step], at: int) -> dict[str, Any]:
         "pace": step.playback.pace,
         "viewpoint": step.layout.viewpoint,
         **({"timing": asdict(step.timing)} if step.timing else {}),
+        **({"ends": ends} if (ends := [act.to for act in step.acts if act.to is not None]) else {}),
         "shows": list(introduced_parts(steps, at)),
         "views": list(needed_views(steps, at)),
         "subjects": list(step.layout.subjects),

@@ -22,7 +22,10 @@ _LAST: Final = re.compile(r"(S\d):(?:\d+\.\.)?last")
 
 @dataclass(slots=True, frozen=True)
 class StepNote:
-    """A sentence on the picture, with a line to each of its `targets`. It is shown only if `holds` is true."""
+    """A sentence on the picture, with a line to each of its `targets`. It is shown only if `holds` is true.
+
+    A note on a fixed run needs no `holds`, and then has no placeholders.
+    """
 
     says: str
     targets: tuple[str, ...]
@@ -47,7 +50,8 @@ class Figure:
     @property
     def needs_values(self) -> bool:
         """Whether the state machines' values belong in the picture: it names them, or a note's claim reads them."""
-        return "values" in self.subjects or not self.notes or any(_VALUES.search(note.holds) for note in self.notes)
+        reads_values = any(not note.holds or _VALUES.search(note.holds) for note in self.notes)
+        return "values" in self.subjects or not self.notes or reads_values
 
 
 @dataclass(slots=True, frozen=True)
@@ -75,6 +79,8 @@ def filled_note(note: StepNote, known: Mapping[str, str], view: View) -> StepNot
 
     That happens if no server has the role, or if the learner's run has skipped the question that remembers the value.
     """
+    if not note.holds:
+        return note
     try:
         values = values_now(f"{note.says} {note.holds}", known, view)
         return StepNote(filled(note.says, values), _resolved(note.targets, known, view), filled(note.holds, values))
@@ -85,7 +91,7 @@ def filled_note(note: StepNote, known: Mapping[str, str], view: View) -> StepNot
 def is_true(note: StepNote, view: View) -> bool:
     """Return whether the claim of a filled note holds."""
     try:
-        return predicate(note.holds, {}).holds(view)
+        return not note.holds or predicate(note.holds, {}).holds(view)
     except ScriptError:
         return False
 

@@ -262,6 +262,7 @@ def with_answers(scenario: Scenario, *, is_fixed: bool) -> Scenario:
         for step in scenario.steps
     )
     setup = format_scenario(_parse_setup(scenario.setup, SETUP_FILE).scenario, DEFAULT_LESSON_EDITION)
+    setup += "".join(f"\n{action}" for action in (scenario.run or {}).values())
     return replace(scenario, steps=steps, fingerprint=scenario_fingerprint(setup, steps))
 
 

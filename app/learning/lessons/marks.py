@@ -85,7 +85,8 @@ class BranchMarks:
     `answers` has those that count on this branch only: its designs, and the questions that it has skipped.
     `disturbed` has the questions with a fixed answer that the branch has contradicted. `began_us` is the time at which
     the current step began. `figures` has those that were taken, by step, and `awaited` the completed steps whose
-    figures are still to come. A branch `is_void` once a client has been on one side of a partition, and earns no more.
+    figures are still to come. A branch earns no more from the position `void_at`, where it has left a fixed run, or in
+    another scenario has put a client on one side of a partition.
     """
 
     step: int
@@ -97,7 +98,7 @@ class BranchMarks:
     began_us: int = 0
     figures: Mapping[int, TakenFigure] = field(default_factory=dict)
     awaited: tuple[int, ...] = ()
-    is_void: bool = False
+    void_at: int | None = None
 
     def copy(self) -> BranchMarks:
         asked, answers = dict(self.asked), dict(self.answers)

@@ -15,6 +15,7 @@ from typing import Any, Final, Literal
 from app.learning.lessons.acts import StepAction
 from app.learning.lessons.conditions import Remembered
 from app.learning.lessons.figures import Figure
+from app.learning.lessons.fixed_run import FixedRun
 from app.learning.lessons.questions.base import Question
 from app.learning.lessons.questions.repair import Repair
 from app.learning.lessons.revision import Revision
@@ -220,7 +221,8 @@ class Scenario:
     `program` names the implementation that produced the recordings. Scenarios with the same `fingerprint` grade every
     run identically. In a translation, `english` has the paths of the texts that are missing or outdated in `language`.
     A scenario that is not on the core path is listed under "Going deeper". Homework poses the `exercise` in place of
-    the `challenge`. `reading` has the sections that explain the scenario, and is no part of the revision.
+    the `challenge`. `reading` has the sections that explain the scenario, and is no part of the revision. A scenario
+    with a `run` plays the same for every learner.
     """
 
     id: str
@@ -244,6 +246,7 @@ class Scenario:
     is_core: bool = True
     exercise: ProblemSpec | None = None
     reading: tuple[SectionToRead, ...] = ()
+    run: FixedRun | None = None
 
     @property
     def reading_minutes(self) -> int:

@@ -27,6 +27,7 @@ from app.learning.lessons.containers import (
 )
 from app.learning.lessons.dashboard import DASHBOARD_FIELDS, parse_dashboard
 from app.learning.lessons.error import LessonError, Place, shown
+from app.learning.lessons.fixed_run import parse_run
 from app.learning.lessons.front_matter import FrontMatter
 from app.learning.lessons.model import (
     MODES,
@@ -67,6 +68,7 @@ SCENARIO_KEYS: Final = (
     "challenge",
     "exercise",
     "path",
+    "run",
 )
 STEP_FIELDS: Final = (
     "title",
@@ -116,7 +118,8 @@ def parse_scenario(source: ScenarioSource) -> Scenario:
     reject_duplicate_names(steps)
     reject_duplicate_names(inner for step in steps for inner in step.blocks if inner.kind in ("goal", *KINDS))
     check_texts(whole)
-    scope = Scope(source.members)
+    run = parse_run(front)
+    scope = Scope(source.members, is_fixed=run is not None)
     names = [step.name for step in steps]
     parsed = tuple(_step(step, names[:at], scope, source) for at, step in enumerate(steps))
     _check_repairs(steps, parsed)
@@ -139,6 +142,7 @@ def parse_scenario(source: ScenarioSource) -> Scenario:
         challenge=_challenge(front, "challenge"),
         exercise=_challenge(front, "exercise"),
         is_core=front.choice("path", ("core", "deeper")) == "core",
+        run=run,
     )
 
 

@@ -21,9 +21,10 @@ MAX_LABELLED_MESSAGES: Final = 2
 
 _SERVER: Final = r"(?:S[1-9]|leader)"
 _INDEX: Final = r"(?:\d{1,6}|last)"
+_PART: Final = r"(?:meter|label|commit|removed|timer|received|log|snapshot)"
 _NAMES: Final = (*NAMED_TARGETS, "band", "candidates", "losses", "removed", "timing")
 _TARGET: Final = re.compile(
-    rf"{_SERVER}(?:[->]{_SERVER}|\.(?:meter|label|commit|removed|timer|received)|:(?:\d{{1,6}}\.\.)?{_INDEX})?"
+    rf"{_SERVER}(?:[->]{_SERVER}|\.{_PART}|:(?:\d{{1,6}}\.\.)?{_INDEX})?"
     rf"|all:\d{{1,6}}(?:\.\.\d{{1,6}})?|c\d+"
     rf"|(?:{'|'.join(VIEWS)})(?:\.[\w.-]+)?|{'|'.join(_NAMES)}"
 )
@@ -46,7 +47,7 @@ def parse_figure(step: Block, acts: Sequence[StepAction], question: Question | N
     if question is not None:
         scope = scope.inside((*question.remember, *question.outcome))
     focus = _targets(block.fields["focus"], scope) if "focus" in block.fields else ()
-    if sum(">" in target for target in focus) > MAX_LABELLED_MESSAGES:
+    if sum(">" in target for target in focus) > MAX_LABELLED_MESSAGES and not scope.is_fixed:
         raise LessonError(block.fields["focus"].place, "these messages", f"at most {MAX_LABELLED_MESSAGES}")
     return Figure(
         scope.predicate(block.fields["when"]) if "when" in block.fields else _end_of(acts, scope),
@@ -67,6 +68,9 @@ def _end_of(acts: Sequence[StepAction], scope: Scope) -> str:
 def _note(block: Block, scope: Scope) -> StepNote:
     allow_fields(block, NOTE_FIELDS)
     allow_blocks(block, (), "a note")
+    if scope.is_fixed and "holds" not in block.fields:
+        targets = _targets(block.fields["at"], scope) if "at" in block.fields else ()
+        return StepNote(" ".join(text_of(block).split()), targets, "")
     says, holds = " ".join(text_of(block).split()), required(block, "holds")
     _with_examples(says, block.place, scope)
     scope.predicate(BlockField(_with_examples(holds.value, holds.place, scope), holds.place))

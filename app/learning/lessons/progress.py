@@ -15,6 +15,8 @@ that nobody can watch a disturbed run and then answer again. Another branch deci
 While the lab plays steps that the learner has skipped, their goals are met and their questions are decided as usual, so
 that the next step begins at the same moment. But they earn nothing, and other branches can still ask the questions.
 An answer that is given after its outcome was shown is late, and earns nothing either.
+
+In a fixed run, several steps can end at the same event. So callers also call `observe` after each answer.
 """
 
 from __future__ import annotations
@@ -27,6 +29,7 @@ from typing import Final
 from app.learning.lessons.answers import Answer, AnswerRefused, Answers, check_choice
 from app.learning.lessons.conditions import outcome, recall
 from app.learning.lessons.figures import MAX_WAIT_US, TakenFigure, take_figure
+from app.learning.lessons.fixed_run import action_of
 from app.learning.lessons.judging import Asked, Judge, RunPoint
 from app.learning.lessons.marks import PRESENTER, BranchMarks, Changes, GoalMark, Values
 from app.learning.lessons.model import Goal, Scenario
@@ -159,11 +162,11 @@ class Progress:
         """Update the progress at position 0, after a step, or after a refused action of `who` at the same position."""
         changes = Changes()
         self._position, self._is_own_refusal = position, who not in (None, PRESENTER)
-        # Goals assume that a client reaches every server. The lab refuses anything else, but a trace may contain it.
-        if step and step.cause.kind == BY_INTERVENTION and list_placed(view.world):
-            self._change().is_void = True
+        if step and self.void_at is None and self._is_void(step, view):
+            self._change().void_at = position
             self._note(position)
-        if self.is_over or self._marks.is_void:
+            changes.goals = self.scenario.run is not None
+        if self.is_over or self.void_at is not None:
             return changes
         moment = RunPoint(view, position, time_us, step)
         before, first = self._marks, self._marks.step
@@ -193,6 +196,12 @@ class Progress:
         self.changes += self._marks is not before or bool(changes)
         self.is_over = self.is_complete and not self._marks.awaited and self._is_settled()
         return changes
+
+    def _is_void(self, step: Step, view: View) -> bool:
+        if self.scenario.run is not None:
+            return action_of(step) != self.scenario.run.get(step.position)
+        # Goals assume that a client reaches every server. The lab refuses anything else, but a trace may contain it.
+        return step.cause.kind == BY_INTERVENTION and bool(list_placed(view.world))
 
     def answer(self, question: str, choice: str | None, *, is_late: bool = False) -> Answer:
         """Answer the open question, or skip it if `choice` is None. Raises AnswerRefused.
@@ -256,6 +265,11 @@ class Progress:
     def step(self) -> int:
         """The index of the current step, or the number of steps once all are done."""
         return self._marks.step
+
+    @property
+    def void_at(self) -> int | None:
+        """The position from which this branch earns nothing, if there is one."""
+        return self._marks.void_at
 
     @property
     def skipped_goals(self) -> set[str]:
@@ -559,15 +573,16 @@ class Progress:
             return False
         asked = Asked({**outer, **own}, moment.position, moment.time_us, question.candidates(moment.view))
         self._change().asked[question.id] = asked
-        if self._passes(question):
+        if is_passed := self._passes(question):
             self._pass(question)
-            return True
-        answer = self.answer_to(question.id)
-        if answer is None:
+        elif self.answer_to(question.id) is None:
             self.answers.ask(question, asked)
             changes.questions.append(question)
         else:
             changes.asked_again.append(question)
+        if self.scenario.run is None:
+            return is_passed
+        self._decide(moment, changes)
         return False
 
     def _decide(self, moment: RunPoint, changes: Changes) -> None:
@@ -586,7 +601,8 @@ class Progress:
             came_true = question.decide(self._judge, asked, moment)
             if came_true is None and answer is not None:
                 came_true = question.decide_early(answer.choice, moment.position - asked.position)
-            if came_true is None:
+            # In a fixed run, a question can be asked at the event that reveals it, and then waits for its answer.
+            if came_true is None or (answer is None and self.scenario.run is not None):
                 continue
             if question.is_fixed and not question.is_expected(answer.choice if answer else None, came_true):
                 self._change().disturbed |= {question_id}

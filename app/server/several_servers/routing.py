@@ -27,7 +27,7 @@ REPORT: Final = re.compile(r"/lti/report/(\w+)/", re.ASCII)
 IMPORTED: Final = re.compile(r"/(?:imports|api/uploads)/([0-9]{1,18})\.")
 """An imported log or an upload of traces, which only the server with that fencing number has."""
 MOVE: Final = re.compile(r"/api/courses/[\w-]+/moves")
-LISTING: Final = re.compile(r"/api/(?:classes|homework|lists|courses|courses/[\w-]+/movable)")
+LISTING: Final = re.compile(r"/api/(?:classes|lectures|homework|lists|courses|courses/[\w-]+/movable)")
 """The routes that list resources of all servers."""
 TIMES: Final = ("opened", "set", "created", "ends")
 """The fields by which the listings are sorted, the newest first."""

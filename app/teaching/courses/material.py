@@ -36,13 +36,16 @@ from app.teaching.drafts.texts import DraftErrors
 from app.teaching.drafts.writing import one_line
 from app.teaching.grading.exercises import estimate_minutes, exercises_for
 
-MAX_MATERIAL: Final = 50
+MAX_MATERIAL: Final = 200
 PREVIEW: Final = "-preview"
 """The suffix of the lesson ID under which a draft is previewed."""
 
 
 class Material(TypedRecord, kind="saved"):
-    """A draft. `version` changes with every save, and `revision` was made of the version that is `published`."""
+    """A draft. `version` changes with every save, and `revision` was made of the version that is `published`.
+
+    When a lecture moves to a course, its material `is_moved`. The copy there keeps the lesson ID of its `first_course`.
+    """
 
     id: str
     course: str
@@ -52,11 +55,13 @@ class Material(TypedRecord, kind="saved"):
     by: OfStaff[str]
     published: str = ""
     revision: str = ""
+    first_course: str = ""
+    is_moved: bool = False
 
     @property
     def lesson_id(self) -> str:
         """The ID of its published lesson."""
-        return private_prefix(self.course) + self.id
+        return private_prefix(self.first_course or self.course) + self.id
 
     @property
     def content(self) -> Draft | LessonFolder:
@@ -152,7 +157,7 @@ class MaterialStore:
         """Copy all drafts and their latest publications to a new course. Return the new lesson IDs by the old ones."""
         lessons = {}
         for material in self.all(source.id):
-            copy = replace(material, course=course.id, revision="")
+            copy = replace(material, course=course.id, revision="", first_course="")
             if (published := self.lesson(material)) is not None:
                 folder = LessonFolder.model_construct(name=published.folder.name, files=dict(published.files))
                 lesson = read_revision(await asyncio.to_thread(jobs.build, folder, copy.lesson_id, False))
@@ -160,6 +165,12 @@ class MaterialStore:
                 copy = replace(copy, revision=lesson.revision.id)
             lessons[material.lesson_id] = (await self._write(copy, source)).lesson_id
         return lessons
+
+    async def move_all(self, source: Course, course: Course) -> None:
+        """Give a course the material of an implicit one, whose revisions then outlast it."""
+        for material in self.all(source.id):
+            await self._write(replace(material, course=course.id, first_course=source.id, is_moved=False), source)
+            await self._write(replace(material, is_moved=True))
 
     async def delete_previews(self, material: Material) -> None:
         """Delete the revisions that rooms have stored for previews of material."""
@@ -178,8 +189,10 @@ class MaterialStore:
 
     async def delete_all(self, course: Course) -> None:
         """Delete a course's drafts and revisions. The caller holds the course's lock."""
-        streams = [*self._library.history.evict(private_prefix(course.id)), *self._streams(course.id)]
-        await durably(*map(self._journal.forget, streams))
+        own, history = self.all(course.id), self._library.history
+        owners = () if any(each.is_moved for each in own) else {course.id, *(each.first_course for each in own)} - {""}
+        revisions = [stream for owner in owners for stream in history.evict(private_prefix(owner))]
+        await durably(*map(self._journal.forget, [*revisions, *self._streams(course.id)]))
 
     def _streams(self, course: str) -> list[str]:
         return self._journal.streams(_stream(course, ""))

@@ -63,6 +63,7 @@ async def move(
         async with course.lock, source.course.lock:
             _check_movable(source.course, course)
             check_space(course)
+            await courses.material.move_all(source.course, course)
             removal = source.course.log.record(AssignmentDeleted(assignment=source.assignment.id, by=by))
             await course.log.commit(
                 *_records(session.state, course, by), session.log.record(Adopted(course=course.id)), removal

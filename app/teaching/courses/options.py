@@ -13,6 +13,7 @@ from app.learning.practice.exercises import MAX_TRIES
 from app.storage.unknown_names import NamesOf
 
 MAX_EXERCISES: Final = 50
+MAX_NEXT_SCENARIOS: Final = 50
 
 
 class LectureOptions(CourseRequest):
@@ -27,7 +28,7 @@ class LectureOptions(CourseRequest):
     scenario: str | None = None
     starts: Time | None = None
     notes: Comment = ""
-    next_scenarios: list[Line] = Field(default_factory=list, max_length=50)
+    next_scenarios: list[Line] = Field(default_factory=list, max_length=MAX_NEXT_SCENARIOS)
     total_per_lesson: bool = False
 
 

@@ -25,7 +25,7 @@ from app.learning.lessons.model import BrokenLesson
 from app.learning.lessons.revision import DIGITS
 from app.teaching.drafts import archive
 from app.teaching.drafts.playing import play, solution_of
-from app.teaching.drafts.review import Problems, find_problems, offers_for
+from app.teaching.drafts.review import Problems, find_problems, find_warnings, offers_for
 from app.teaching.drafts.texts import DraftErrors, DraftProblems
 from app.teaching.drafts.writing import write_lesson
 from raft_core.script import ScriptError
@@ -98,16 +98,17 @@ def _thread_timer(seconds: float, handler: Callable[[], object]) -> Iterator[Non
 def review(content: Content) -> dict[str, Any]:
     """Check material, and return a `Review`."""
     if isinstance(content, LessonFolder):
-        return {"problems": _listed(_check_files(content)), "conditions": [], "steps": [], "script": ""}
+        return {"problems": _listed(_check_files(content)), "warnings": [], "conditions": [], "steps": [], "script": ""}
     played = play(content)
     problems = _listed(find_problems(content, played))
     if not problems:
         problems = _listed((_field_of(says), says) for _, says in _check_files(write_lesson(content, played)))
     return {
         "problems": problems,
+        "warnings": _listed(find_warnings(content)),
         "conditions": [{"condition": text, "title": title} for text, title in played.conditions.items()],
         "steps": [offers_for(step, played) for step in played.steps],
-        "script": played.setup + solution_of(content, played),
+        "script": played.setup + solution_of(played),
     }
 
 

@@ -7,47 +7,48 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 
 from app.common.wire.material import Draft
-from app.learning.lesson_tools.trial import IDLE_US
 from app.learning.lessons.conditions import predicate
+from app.learning.lessons.fixed_run import FixedAction, action_of
 from app.learning.lessons.questions.prediction import OTHERWISE
 from app.teaching.drafts.texts import DraftLabels, DraftProblems
 from raft_core.ids import server_name
-from raft_core.script import ScriptError, View, format_scenario, parse_directive
+from raft_core.role import NEVER
+from raft_core.script import RunFor, ScriptError, Settle, StepOn, View, format_scenario, parse_directive
+from raft_core.script.directive import Action
 from raft_core.script.parse import parse_for_lesson
 from raft_core.session import Session
-from raft_core.sim.intervention import ChangeMembership, Intervention, InvokeClient, Refusal
+from raft_core.sim.intervention import ChangeMembership, Intervention, InvokeClient
 from raft_core.sim.scenario import DEFAULT_LESSON_EDITION
+from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 from raft_core.sim.world import World
-from raft_core.units import format_duration, quoted
+from raft_core.units import quoted
 
-Press = tuple[str, int]
-"""A button's script, and the time that runs after it in microseconds."""
+Press = tuple[str, str, int]
+"""A button's run, its script, and the time that runs after it in microseconds."""
 
 
 @dataclass(slots=True)
 class PlayedStep:
     """The result of pressing a step's buttons.
 
-    `lines` has the directives of each button, and `failures` the problems by button. `met` has the position and time at
-    which each condition first held, and `by_waiting` the conditions that hold without any button. `acted` is the
-    position and time of the last intervention, and `last_event_us` the time of the last event. `position` is that of
-    the step's end, and `targets` has a predicate that describes each server and entry there. `has_timed_out` is true if
-    a random timer started an election, and `ends_in_a_tie` if the last two events have the same time.
+    `lines` has the directives of each button, `ends` the position after it, and `failures` the problems by button.
+    `met` has the position at which each condition first held. The step lasts `duration_us`, from the position `start`
+    to `position`, where a note can point at the `targets`. `has_timed_out` is true if a random timer started an
+    election.
     """
 
+    start: int
+    at_start: set[str]
     lines: list[list[str]] = field(default_factory=list)
+    ends: list[int] = field(default_factory=list)
     failures: dict[int, str] = field(default_factory=dict)
-    met: dict[str, tuple[int, int]] = field(default_factory=dict)
-    by_waiting: set[str] = field(default_factory=set)
-    at_start: set[str] = field(default_factory=set)
+    met: dict[str, int] = field(default_factory=dict)
     at_end: set[str] = field(default_factory=set)
-    acted: tuple[int, int] | None = None
-    last_event_us: int | None = None
     position: int = 0
-    targets: dict[str, str] = field(default_factory=dict)
+    duration_us: int = 0
+    targets: list[str] = field(default_factory=list)
     has_timed_out: bool = False
-    ends_in_a_tie: bool = False
 
 
 @dataclass(slots=True, frozen=True)
@@ -59,6 +60,7 @@ class DraftRun:
     writes: Mapping[str, InvokeClient]
     conditions: Mapping[str, str]
     steps: Sequence[PlayedStep]
+    actions: Sequence[FixedAction]
 
 
 def parse_button(script: str) -> list[Intervention]:
@@ -89,26 +91,24 @@ def condition_problem(condition: str, servers: Sequence[str]) -> str:
 
 def play(draft: Draft) -> DraftRun:
     """Press a draft's buttons in order. Raises ScriptError if its set-up is invalid."""
-    presses = tuple(tuple((each.script, each.wait_ms * 1_000) for each in step.buttons) for step in draft.steps)
+    presses = tuple(
+        tuple((each.run, each.script, each.wait_ms * 1_000) for each in step.buttons) for step in draft.steps
+    )
     typed = {goal.condition for step in draft.steps for goal in step.goals}
     typed |= {option.condition for step in draft.steps if step.question for option in step.question.options}
     return _play(draft.setup, presses, frozenset(typed - {OTHERWISE}))
 
 
-def solution_of(draft: Draft, played: DraftRun) -> str:
+def solution_of(played: DraftRun) -> str:
     """Return the script that does what the buttons do."""
-    lines: list[str] = []
-    for step, done in zip(draft.steps, played.steps, strict=True):
-        for button, directives in zip(step.buttons, done.lines, strict=True):
-            lines += [*directives, *([f"run {format_duration(button.wait_ms * 1_000)}"] if button.wait_ms else [])]
-    return "".join(f"{line}\n" for line in lines)
+    return "".join(f"{line}\n" for step in played.steps for lines in step.lines for line in lines)
 
 
 @lru_cache(maxsize=16)
 def _play(setup: str, presses: tuple[tuple[Press, ...], ...], typed: frozenset[str]) -> DraftRun:
     """Simulate the run. It is cached, because most edits change only texts."""
     scenario = parse_for_lesson(setup, "setup.raft").scenario
-    actions = [action for step in presses for script, _ in step for action in _valid_actions(script)]
+    actions = [action for step in presses for run, script, _ in step for action in _valid_actions(run, script)]
     added = [server for action in actions if isinstance(action, ChangeMembership) for server in action.change.servers]
     servers = [server_name(server) for server in sorted({*scenario.servers, *scenario.learners, *added})]
     writes = {
@@ -121,12 +121,24 @@ def _play(setup: str, presses: tuple[tuple[Press, ...], ...], typed: frozenset[s
     conditions = {*offered, *(text for text in typed if not condition_problem(text, servers))}
     session = Session(scenario)
     steps = [_play_step(session, step, conditions) for step in presses]
-    return DraftRun(format_scenario(scenario, DEFAULT_LESSON_EDITION), servers, writes, offered, steps)
+    done = list(filter(None, map(action_of, session.timeline.steps(session.main))))
+    return DraftRun(format_scenario(scenario, DEFAULT_LESSON_EDITION), servers, writes, offered, steps, done)
 
 
-def _valid_actions(script: str) -> list[Intervention]:
+def _parse_press(run: str, script: str) -> list[Action]:
+    """Parse what a button does before its wait. Raises ValueError with a translatable message."""
     try:
-        return parse_button(script)
+        actions = [parse_directive(line) for line in run.split("\n") if line.strip()]
+    except ScriptError as error:
+        raise ValueError(error.message) from None
+    if not all(isinstance(action, Intervention | RunFor | StepOn | Settle) for action in actions):
+        raise ValueError(DraftProblems.bad_script())
+    return [*actions, *parse_button(script)]
+
+
+def _valid_actions(run: str, script: str) -> list[Action]:
+    try:
+        return _parse_press(run, script)
     except ValueError:
         return []
 
@@ -152,56 +164,59 @@ def _offered_conditions(servers: Sequence[str], writes: Mapping[str, InvokeClien
 
 def _play_step(session: Session, presses: Sequence[Press], conditions: set[str]) -> PlayedStep:
     branch = session.main
-    start, played = branch.last_position, PlayedStep(at_start=_holding(session, branch, conditions))
+    start_us, played = branch.now_us, PlayedStep(branch.last_position, _holding(session, branch, conditions))
     awaited = conditions - played.at_start
-
-    def observe(time_us: int) -> None:
-        played.ends_in_a_tie, played.last_event_us = played.last_event_us == time_us, time_us
-        for text in _holding(session, branch, awaited):
-            played.met[text] = branch.last_position, time_us
-            awaited.remove(text)
-
-    for number, (script, wait_us) in enumerate(presses):
+    for number, (run, script, wait_us) in enumerate(presses):
         played.lines.append([])
         try:
-            actions = parse_button(script)
+            actions = _parse_press(run, script)
         except ValueError as error:
             played.failures[number], actions = error.args[0], []
-        for action in actions:
-            done = session.intervene(branch, action)
-            if isinstance(done, Refusal):
-                played.failures[number] = DraftProblems.refused(done.says)
+        for action in [*actions, *([RunFor(wait_us)] if wait_us else [])]:
+            if isinstance(action, Intervention) and (refusal := action.refusal(session.world(branch))):
+                played.failures[number] = DraftProblems.refused(refusal.says)
                 continue
             played.lines[number].append(action.directive)
-            played.acted = done.position, done.time_us
-            observe(done.time_us)
-        until_us, elections = branch.now_us + wait_us, session.checks(branch).elections
-        while (step := session.advance(branch, until_us)) is not None:
-            observe(step.time_us)
-        played.has_timed_out |= session.checks(branch).elections > elections
-    played.position, played.targets = branch.last_position, dict(describe_targets(session.world(branch)))
+            elections = session.checks(branch).elections
+            for step in _take(session, action):
+                played.met |= dict.fromkeys(_holding(session, branch, awaited), step.position)
+                awaited -= played.met.keys()
+            if not isinstance(action, Intervention):
+                played.has_timed_out |= session.checks(branch).elections > elections
+        played.ends.append(branch.last_position)
+    played.position, played.duration_us = branch.last_position, branch.now_us - start_us
+    played.targets = list(_list_targets(session.world(branch)))
     played.at_end = _holding(session, branch, conditions)
-    played.by_waiting = played.at_start | _met_by_waiting(session, start, set(played.met))
     return played
 
 
-def describe_targets(world: World) -> Iterator[tuple[str, str]]:
-    """Yield each server and entry, with a predicate that is true in runs in which it looks the same."""
+def _take(session: Session, action: Action) -> Iterator[Step]:
+    """Run a directive on the main branch, and yield its steps."""
+    branch = session.main
+    match action:
+        case Intervention():
+            if isinstance(done := session.intervene(branch, action), Step):
+                yield done
+        case Settle(count=count):
+            yield from session.settle(branch, count)
+        case RunFor(duration_us=duration_us):
+            until_us = branch.now_us + duration_us
+            while (step := session.advance(branch, until_us)) is not None:
+                yield step
+        case StepOn(count=count):
+            for _ in range(count):
+                due_us = session.next_due_us(branch)
+                if due_us == NEVER or (step := session.advance(branch, due_us)) is None:
+                    return
+                yield step
+
+
+def _list_targets(world: World) -> Iterator[str]:
+    """Yield each server and its entries."""
     for server in world.members():
         name, node = server_name(server.id), server.node
-        running = f"{name}.up and {name}.role = {node.role_name} and {name}.term = {node.current_term}"
-        yield name, running if server.up else f"not {name}.up"
-        log = f"{name}.last_index = {node.log.last_index} and {name}.last_term = {node.log.last_term}"
-        for index in range(node.snapshot.index + 1, node.log.last_index + 1):
-            yield f"{name}:{index}", f"{log} and {name}.commit {'>=' if node.commit_index >= index else '<'} {index}"
-
-
-def _met_by_waiting(session: Session, position: int, conditions: set[str]) -> set[str]:
-    idle, awaited = session.fork(session.main, position), set(conditions)
-    until_us = idle.now_us + IDLE_US
-    while awaited and session.advance(idle, until_us) is not None:
-        awaited -= _holding(session, idle, awaited)
-    return conditions - awaited
+        yield name
+        yield from (f"{name}:{index}" for index in range(node.snapshot.index + 1, node.log.last_index + 1))
 
 
 def _holding(session: Session, branch: Branch, conditions: Iterable[str]) -> set[str]:

@@ -9,17 +9,18 @@ from collections.abc import Iterator
 from itertools import groupby
 from typing import Final
 
-from app.common.wire.material import Draft, DraftFigure, DraftQuestion, DraftStep
-from app.learning.lesson_tools.wording import MAX_LINE_WORDS, MAX_NOTE_WORDS, MAX_WORDS
+from app.common.wire.material import Draft, DraftQuestion, DraftStep
+from app.learning.lesson_tools.wording import MAX_LINE_WORDS, MAX_WORDS
 from app.learning.lessons.citations import citations_in, is_known
 from app.learning.lessons.questions.prediction import OTHERWISE
 from app.learning.lessons.render import word_count
 from app.teaching.drafts.playing import DraftRun, PlayedStep, condition_problem
 from app.teaching.drafts.texts import DraftLabels, DraftProblems
 from app.teaching.drafts.writing import one_line
+from raft_core.notes import TARGET
 
 MAX_NAMED_LEADERS: Final = 3
-"""A question has at most four options, and the last is for all other outcomes."""
+"""One more option is for all other outcomes."""
 MAX_OFFERED_ENTRIES: Final = 20
 """The form lists this many of a log's latest entries. The others can be selected in the preview."""
 
@@ -28,8 +29,10 @@ Problems = Iterator[tuple[str, str]]
 
 
 def find_problems(draft: Draft, played: DraftRun) -> Problems:
-    """Yield every problem of a draft, in the order of the form."""
-    yield from _check_text("title", draft.title, MAX_LINE_WORDS)
+    """Yield every problem that prevents publishing a draft."""
+    for field, text, _, is_required in _texts(draft):
+        if is_required and not one_line(text):
+            yield field, DraftProblems.empty()
     if not any(step.buttons for step in draft.steps):
         yield "run", DraftProblems.no_run()
     for number, (step, done) in enumerate(zip(draft.steps, played.steps, strict=True)):
@@ -37,91 +40,75 @@ def find_problems(draft: Draft, played: DraftRun) -> Problems:
             yield f"steps.{number}.{field}", says
 
 
-def _check_text(field: str, typed: str, most: int | None, if_empty: str = "") -> Problems:
-    text = one_line(typed)
-    if not text:
-        yield field, if_empty or DraftProblems.empty()
-    if most is not None and (count := word_count(text)) > most:
-        yield field, DraftProblems.too_long(count=count, most=most)
-    for citation in dict.fromkeys(citations_in(text)):
-        if not citation.startswith("[") and not is_known(citation, {}):
-            yield field, DraftProblems.unknown_source(citation)
+def find_warnings(draft: Draft) -> Problems:
+    """Yield the texts that are long, or that cite something unknown."""
+    for field, typed, most, _ in _texts(draft):
+        text = one_line(typed)
+        if most is not None and (count := word_count(text)) > most:
+            yield field, DraftProblems.too_long(count=count, most=most)
+        for citation in dict.fromkeys(citations_in(text)):
+            if not citation.startswith("[") and not is_known(citation, {}):
+                yield field, DraftProblems.unknown_source(citation)
+    for number, step in enumerate(draft.steps):
+        if (count := word_count(" ".join([step.text, *(button.label for button in step.buttons)]))) > MAX_WORDS:
+            yield f"steps.{number}.text", DraftProblems.step_too_long(count=count, most=MAX_WORDS)
+
+
+def _texts(draft: Draft) -> Iterator[tuple[str, str, int | None, bool]]:
+    """Yield each field with its text, its recommended number of words, and whether it is required."""
+    yield "title", draft.title, MAX_LINE_WORDS, True
+    for number, step in enumerate(draft.steps):
+        path = f"steps.{number}"
+        yield f"{path}.title", step.title, MAX_LINE_WORDS, True
+        yield f"{path}.text", step.text, None, not step.buttons
+        for at, button in enumerate(step.buttons):
+            yield f"{path}.buttons.{at}.label", button.label, None, True
+        for at, goal in enumerate(step.goals):
+            yield f"{path}.goals.{at}.text", goal.text, MAX_LINE_WORDS, True
+        if step.question is not None:
+            yield f"{path}.question.prompt", step.question.prompt, MAX_WORDS, True
+            for at, option in enumerate(step.question.options):
+                yield f"{path}.question.options.{at}.text", option.text, MAX_LINE_WORDS, True
+                yield f"{path}.question.options.{at}.feedback", option.feedback, MAX_WORDS, False
+        if step.figure is not None:
+            for at, note in enumerate(step.figure.notes):
+                yield f"{path}.figure.notes.{at}.text", note.text, MAX_WORDS, False
+            yield f"{path}.figure.conclusion", step.figure.conclusion, MAX_WORDS, False
 
 
 def _check_step(step: DraftStep, done: PlayedStep, played: DraftRun) -> Problems:
-    yield from _check_text("title", step.title, MAX_LINE_WORDS)
-    yield from _check_text("text", step.text, None)
-    if (count := word_count(" ".join([step.text, *(button.label for button in step.buttons)]))) > MAX_WORDS:
-        yield "text", DraftProblems.step_too_long(count=count, most=MAX_WORDS)
     for at, button in enumerate(step.buttons):
-        yield from _check_text(f"buttons.{at}.label", button.label, None)
         if set(button.label) & set("[]"):
             yield f"buttons.{at}.label", DraftProblems.brackets()
         if at in done.failures:
             yield f"buttons.{at}.script", done.failures[at]
-        elif not done.lines[at] and not button.wait_ms:
-            yield f"buttons.{at}.wait_ms", DraftProblems.does_nothing()
-    yield from _check_goals(step, done, played)
+    for at, goal in enumerate(step.goals):
+        if problem := condition_problem(goal.condition, played.servers):
+            yield f"goals.{at}.condition", problem
+        elif goal.condition not in done.met:
+            yield f"goals.{at}.condition", DraftProblems.goal_not_met()
     if step.question is not None:
         for field, says in _check_question(step.question, done, played):
             yield f"question.{field}", says
-    if step.figure is not None:
-        for field, says in _check_figure(step.figure, done):
-            yield f"figure.{field}", says
-
-
-def _check_figure(figure: DraftFigure, done: PlayedStep) -> Problems:
-    for at, note in enumerate(figure.notes):
-        if note.target not in done.targets:
-            yield f"notes.{at}.target", DraftProblems.no_target()
-        yield from _check_text(f"notes.{at}.text", note.text, MAX_NOTE_WORDS)
-        if set(note.text) & set("{}"):
-            yield f"notes.{at}.text", DraftProblems.braces_in_note()
-    if one_line(figure.conclusion) or not figure.notes:
-        yield from _check_text("conclusion", figure.conclusion, MAX_WORDS)
-    if done.last_event_us is None:
-        yield "notes", DraftProblems.no_moment()
-
-
-def _check_goals(step: DraftStep, done: PlayedStep, played: DraftRun) -> Problems:
-    for at, goal in enumerate(step.goals):
-        field = f"goals.{at}.condition"
-        if problem := condition_problem(goal.condition, played.servers):
-            yield field, problem
-        elif goal.condition in done.by_waiting:
-            yield field, DraftProblems.goal_by_waiting()
-        elif goal.condition not in done.met:
-            yield field, DraftProblems.goal_not_met()
-        yield from _check_text(f"goals.{at}.text", goal.text, MAX_LINE_WORDS)
-    if step.question is not None or not step.buttons:
-        return
-    met = [done.met.get(goal.condition) for goal in step.goals]
-    if not met:
-        yield "goals", DraftProblems.no_end()
-    elif done.acted is not None and all(each is not None and each < done.acted for each in met):
-        yield "goals", DraftProblems.goals_too_early()
+    is_recorded = all(button.run or not (button.script or button.wait_ms) for button in step.buttons)
+    for at, note in enumerate(step.figure.notes if step.figure is not None else ()):
+        # A note from the lab can mark more than the form offers, such as a message.
+        known = TARGET.fullmatch if is_recorded else done.targets.__contains__
+        if not all(map(known, note.target.split())):
+            yield f"figure.notes.{at}.target", DraftProblems.no_target()
 
 
 def _check_question(question: DraftQuestion, done: PlayedStep, played: DraftRun) -> Problems:
-    texts = [("prompt", question.prompt, MAX_WORDS, "")]
     for at, option in enumerate(question.options):
-        texts.append((f"options.{at}.text", option.text, MAX_LINE_WORDS, ""))
-        texts.append((f"options.{at}.feedback", option.feedback, MAX_WORDS, DraftProblems.no_feedback()))
         if one_line(option.text) in [one_line(earlier.text) or None for earlier in question.options[:at]]:
             yield f"options.{at}.text", DraftProblems.same_answer()
-    for field, text, most, if_empty in texts:
-        yield from _check_text(field, text, most, if_empty)
-        if set(text) & set("{}"):
-            yield field, DraftProblems.braces()
-    if done.last_event_us is None:
-        yield "prompt", DraftProblems.nothing_happens()
-    if question.answer >= len(question.options):
+    if question.answer is not None and question.answer >= len(question.options):
         yield "answer", DraftProblems.no_answer()
-    elif not question.is_fixed:
-        yield from _check_outcome(question, done, played)
+    elif question.answer is not None and not question.is_fixed:
+        yield from _check_outcome(question, question.answer, done, played)
 
 
-def _check_outcome(question: DraftQuestion, done: PlayedStep, played: DraftRun) -> Problems:
+def _check_outcome(question: DraftQuestion, answer: int, done: PlayedStep, played: DraftRun) -> Problems:
     """Check that the run makes the marked answer right, and no other."""
     conditions = [option.condition for option in question.options]
     for at, condition in enumerate(conditions):
@@ -133,17 +120,17 @@ def _check_outcome(question: DraftQuestion, done: PlayedStep, played: DraftRun) 
     right = [at for at, condition in enumerate(conditions) if condition in done.at_end]
     right = right or [at for at, condition in enumerate(conditions) if condition == OTHERWISE][:1]
     if not right:
-        yield "answer", DraftProblems.undecided(texts[question.answer])
-    elif right[0] != question.answer:
-        yield "answer", DraftProblems.marked_wrong(answer=texts[question.answer], actual=texts[right[0]])
+        yield "answer", DraftProblems.undecided(texts[answer])
+    elif right[0] != answer:
+        yield "answer", DraftProblems.marked_wrong(answer=texts[answer], actual=texts[right[0]])
     for at in right[1:]:
-        if at != question.answer:
+        if at != answer:
             yield f"options.{at}.condition", DraftProblems.also_true(texts[at])
 
 
 def offers_for(done: PlayedStep, played: DraftRun) -> dict[str, object]:
     """Return a step's `StepOffers`. Goals are in the order in which they are met."""
-    goals = [text for text in played.conditions if text in done.met and text not in done.by_waiting]
+    goals = [text for text in played.conditions if text in done.met]
     questions = [
         _question(
             DraftLabels.will_commit(key=write.key, value=write.value or ""),

@@ -6,18 +6,7 @@ from raft_core.phrase import Text, Texts
 class DraftLabels(Texts):
     """Suggested wording for buttons, goals and questions."""
 
-    wait = Text("Let time pass")
-    crash = Text("Crash {subject}")
-    restart = Text("Restart {subject}")
-    pause = Text("Pause {subject}")
-    resume = Text("Resume {subject}")
-    isolate = Text("Cut {subject} off")
-    cut = Text("Cut {subject}")
-    heal = Text("Heal the network")
-    partition = Text("Split the network: {subject}")
-    timeout = Text("Let {subject} time out")
-    write = Text("Write {key} = {value}")
-    read = Text("Read {key}")
+    play = Text("Play this step")
 
     leads = Text("{server} is the leader")
     is_down = Text("{server} is down")
@@ -42,27 +31,17 @@ class DraftProblems(Texts):
     """Reasons why material cannot be published."""
 
     empty = Text("Fill this in.")
-    no_feedback = Text("Write the feedback for students who choose this answer.")
-    too_long = Text("This has {count} words. Use at most {most}.")
-    step_too_long = Text("The text and the buttons have {count} words. Use at most {most}, or split the step.")
+    too_long = Text("This has {count} words. It's easier to read with at most {most}.")
+    step_too_long = Text("The text and the buttons have {count} words. A step is easier to read with at most {most}.")
     unknown_source = Text("{citation} does not exist in the Raft paper or the dissertation.")
-    braces = Text("A question can't contain curly braces. Use parentheses.")
     brackets = Text("A button can't contain square brackets. Use parentheses.")
     no_run = Text("Play the situation in the lab, then press Use this run.")
     bad_script = Text("A button can only change the cluster, and its script can't contain curly braces.")
-    does_nothing = Text("This button does nothing. Let time pass after it, or remove it.")
     refused = Text("The cluster refuses this: {reason}.")
     no_condition = Text("Choose a condition.")
     bad_condition = Text("A condition can't contain semicolons or curly braces.")
     unknown_server = Text("This cluster has no server {server}.")
     goal_not_met = Text("The buttons in this step never make this true.")
-    goal_by_waiting = Text("This is true even if students only wait. Choose something that the buttons cause.")
-    goals_too_early = Text(
-        "These goals are met before the last button is pressed. Add a later goal or a question, or start a new step "
-        "at that button."
-    )
-    no_end = Text("Add a goal or a question, so that the lab knows when this step is done.")
-    nothing_happens = Text("Nothing happens in this step, so the question is never decided. Let more time pass.")
     marked_wrong = Text("Students who answer “{answer}” will be marked wrong, because “{actual}” is what happens.")
     also_true = Text("“{answer}” comes true as well, but students who answer it will be marked wrong.")
     undecided = Text(
@@ -71,9 +50,7 @@ class DraftProblems(Texts):
     second_otherwise = Text("Only one answer can be “Otherwise”.")
     same_answer = Text("Another answer has the same text.")
     no_answer = Text("Mark the right answer.")
-    braces_in_note = Text("A note can't contain curly braces. Use parentheses.")
     no_target = Text("This doesn't exist at the end of the step. Choose another server or entry.")
-    no_moment = Text("Nothing happens in this step, so it can't end on a figure. Add a button, or remove the figure.")
     too_slow = Text("This takes too long to simulate. Use a shorter run, less load or slower timing.")
 
 
@@ -87,7 +64,12 @@ class DraftErrors(Texts):
     in_use = Text("The assignment {title} uses this lesson, so it can't be deleted.")
     cannot_open = Text("This can't be opened yet: {problem}")
     not_a_draft = Text("A run can only be recorded into a lesson that was created with the lesson form.")
-    too_many_actions = Text("This run has more than {count} actions. Record a shorter one.")
+    run_fails = Text("This run can't be repeated: {reason}")
+    run_too_long = Text("This run is too long for a lesson. Record a shorter one.")
+    empty_run = Text("Nothing has happened in this run yet. Play it or add a note first.")
+    no_title = Text("Enter a title for the example.")
+    lecture_is_over = Text("This lecture has ended. Choose another one.")
+    lecture_is_full = Text("A lecture can have at most {count} planned scenarios.")
     not_an_archive = Text("This isn't a readable ZIP file.")
     too_large = Text("A lesson can have at most {files} files, with {size} KiB in total.")
     no_lesson = Text("The ZIP file must contain exactly one lesson: a folder such as 01-elections with lesson.md.")

@@ -1,4 +1,4 @@
-"""Conversion of a draft to the files of a lesson.
+"""Conversion of a draft to the files of a lesson, whose run is fixed: each step ends at the end of its last button.
 
 Whatever the author typed is escaped, so that it stays text. Missing and invalid parts are replaced or left out, so an
 unfinished draft can be previewed; `review` reports them.
@@ -16,19 +16,20 @@ import yaml
 
 from app.common.wire.material import Draft, DraftFigure, DraftQuestion, DraftStep, LessonFolder
 from app.learning.lessons.citations import CITATION
-from app.learning.lessons.figures import MAX_WAIT_US
 from app.learning.lessons.load import LESSON_FILE, SCENARIO_FILE, SETUP_FILE, SOLUTION_FILE
-from app.learning.lessons.questions.prediction import NEVER, OTHERWISE
+from app.learning.lessons.parse import FASTEST
+from app.learning.lessons.questions.vote import NO_ANSWER
 from app.teaching.drafts.playing import DraftRun, PlayedStep, condition_problem, solution_of
-from raft_core.units import format_duration
+from raft_core.notes import TARGET
 
 SCENARIO: Final = "scenario"
 MISSING: Final = "…"
-OPTION_IDS: Final = "abcd"
+OPTION_IDS: Final = "abcdef"
 MINUTES_PER_STEP: Final = 2
+LONGEST_PLAY_US: Final = 15_000_000
+"""A recorded part of a run that is longer than this plays faster."""
 _MARKUP: Final = re.compile(r"[\\`*_\[\]<>&{}]|^[#+=~:-]|(?<=\d)[.)](?=\s|$)")
 _ROUND_BRACKETS: Final = str.maketrans("[]", "()")
-_ROUND_BRACES: Final = str.maketrans("{}", "()")
 
 
 def one_line(text: str) -> str:
@@ -44,18 +45,28 @@ def slug_of(title: str) -> str:
 
 def write_lesson(draft: Draft, played: DraftRun) -> LessonFolder:
     """Return the lesson of a draft. Its name comes from the title."""
-    title, slug = one_line(draft.title) or MISSING, slug_of(draft.title)
-    about = {"title": title, "summary": one_line(draft.summary) or title, "outcomes": [1]}
+    slug = slug_of(draft.title)
     # Lessons cite other works as [Name], so such words in a text must be declared.
     works = {name: name for found in CITATION.finditer(draft.model_dump_json()) if (name := found["work"])}
-    front = {"id": SCENARIO, **about, "minutes": MINUTES_PER_STEP * len(draft.steps)}
-    files = {
-        LESSON_FILE: _front_matter({"id": slug, **about, **({"sources": works} if works else {})}),
-        f"01-{SCENARIO}/{SCENARIO_FILE}": "\n".join([_front_matter(front), *_steps(draft, played)]),
-        f"01-{SCENARIO}/{SETUP_FILE}": played.setup,
-        f"01-{SCENARIO}/{SOLUTION_FILE}": solution_of(draft, played),
-    }
+    files = {LESSON_FILE: _front_matter({"id": slug, **_about(draft), **({"sources": works} if works else {})})}
+    files |= {f"01-{SCENARIO}/{name}": text for name, text in write_scenario(draft, played, SCENARIO).items()}
     return LessonFolder(name=f"01-{slug}", files=files)
+
+
+def write_scenario(draft: Draft, played: DraftRun, slug: str) -> dict[str, str]:
+    """Return the files of a draft's scenario by name."""
+    minutes, run = MINUTES_PER_STEP * len(draft.steps), [str(action) for action in played.actions]
+    front = _front_matter({"id": slug, **_about(draft), "minutes": minutes, "run": run})
+    return {
+        SCENARIO_FILE: "\n".join([front, *_steps(draft, played)]),
+        SETUP_FILE: played.setup,
+        SOLUTION_FILE: solution_of(played),
+    }
+
+
+def _about(draft: Draft) -> dict[str, object]:
+    title = one_line(draft.title) or MISSING
+    return {"title": title, "summary": one_line(draft.summary) or title, "outcomes": [1]}
 
 
 def _front_matter(values: Mapping[str, object]) -> str:
@@ -67,18 +78,13 @@ def _escape(text: str) -> str:
     return _MARKUP.sub(r"\\\g<0>", one_line(text)) or MISSING
 
 
-def _question_text(text: str) -> str:
-    """Escape a text of a question, in which braces would name remembered values."""
-    return _escape(text.translate(_ROUND_BRACES))
-
-
 def _paragraphs(text: str) -> list[str]:
     return [_escape(line) for line in text.splitlines() if one_line(line)]
 
 
 def _note_text(text: str) -> str:
     """Return a note, which is not Markdown. An indented line cannot open a container or a code block."""
-    line = one_line(text.translate(_ROUND_BRACES)) or MISSING
+    line = one_line(text)
     return f"    {line}" if line[0] in ":`~" else line
 
 
@@ -89,74 +95,60 @@ def _container(heading: str, fields: Mapping[str, object], *parts: str) -> str:
 
 def _steps(draft: Draft, played: DraftRun) -> Iterator[str]:
     # The buttons meet the goals, so goals earn points only where there is no question that could.
-    goal_points = 0 if any(step.question for step in draft.steps) else 1
-    began_us, ask = 0, "start"
+    points = 0 if any(step.question and step.question.answer is not None for step in draft.steps) else 1
     for number, (step, done) in enumerate(zip(draft.steps, played.steps, strict=True), 1):
-        parts = _paragraphs(step.text) or [MISSING]
+        parts, at_end = _paragraphs(step.text), f"events >= {done.position}"
         if task := "".join(f"{at}. {button}\n" for at, button in enumerate(_buttons(step, done), 1)):
             parts.append(_container("task", {}, task))
+        parts = parts or [MISSING]
         if step.question is not None:
-            parts.append(_question(f"question-{number}", step.question, ask, done, began_us, played))
+            parts.append(_question(f"question-{number}", step.question, done))
         for at, goal in enumerate(step.goals, 1):
             if not condition_problem(goal.condition, played.servers):
-                fields = {"eventually": goal.condition.strip(), "points": goal_points}
+                fields = {"eventually": goal.condition.strip(), "points": points}
                 parts.append(_container(f"goal goal-{number}-{at}", fields, _escape(goal.text)))
-        met_us = [done.met[goal.condition][1] for goal in step.goals if goal.condition in done.met]
-        began_us, ask = max(began_us, *met_us, (step.question and done.last_event_us) or 0), "start"
-        if step.figure is not None and done.last_event_us is not None:
-            when = f"events >= {done.position}"
-            parts += _figure(step.figure, when, done)
-            # The lab takes a figure early if the next question opens, or if the goals were met long before.
-            is_next_asked = any(later.question for later in draft.steps[number : number + 1])
-            if step.question is not None:
-                # The question is decided at the first of several simultaneous events, and the figure is at the last.
-                ask = when if done.ends_in_a_tie and done.position > (done.acted or (0,))[0] else "start"
-            elif (is_next_asked or done.last_event_us > began_us + MAX_WAIT_US) and (last := _last_goal(step, done)):
-                # One more goal makes the step last until its figure.
-                fields = {"after": f"goal-{number}-{last}", "eventually": when, "points": 0}
-                parts.append(_container(f"goal end-{number}", fields, _escape(step.title)))
-                began_us = done.last_event_us
-        yield _container(f"step step-{number}", {"title": one_line(step.title) or MISSING, "source": "none"}, *parts)
+        if done.position > done.start:
+            fields = {"eventually": at_end, "points": 0 if step.goals else points}
+            parts.append(_container(f"goal end-{number}", fields, _escape(step.buttons[-1].label)))
+        if step.figure is not None:
+            parts += _figure(step.figure, at_end)
+        head = {"title": one_line(step.title) or MISSING, "source": "none", "pace": _pace(step, done)}
+        yield _container(f"step step-{number}", head, *parts)
 
 
-def _last_goal(step: DraftStep, done: PlayedStep) -> int:
-    """Return the number of the goal that is met last, or 0 if there is none or it is met at the step's last event."""
-    met = [(done.met[goal.condition][0], at) for at, goal in enumerate(step.goals, 1) if goal.condition in done.met]
-    position, number = max(met, default=(0, 0))
-    return number if position < done.position else 0
+def _pace(step: DraftStep, done: PlayedStep) -> str:
+    pace = min(FASTEST, done.duration_us // LONGEST_PLAY_US)
+    return f"{pace:g}" if pace > 1 and any(button.run for button in step.buttons) else ""
 
 
-def _figure(figure: DraftFigure, when: str, done: PlayedStep) -> Iterator[str]:
-    notes = [
-        _container("note", {"at": note.target, "holds": done.targets[note.target]}, _note_text(note.text))
-        for note in figure.notes
-        if note.target in done.targets
-    ]
-    yield _container("figure", {"when": when}, *notes)
+def _figure(figure: DraftFigure, when: str) -> Iterator[str]:
+    notes, focus = [], []
+    for note in figure.notes:
+        targets = [target for target in note.target.split() if TARGET.fullmatch(target)]
+        if one_line(note.text):
+            notes.append(_container("note", {"at": " ".join(targets)}, _note_text(note.text)))
+        else:
+            focus += targets
+    yield _container("figure", {"when": when, "focus": " ".join(focus)}, *notes)
     if paragraphs := _paragraphs(figure.conclusion):
         yield _container("reveal", {}, *paragraphs)
 
 
 def _buttons(step: DraftStep, done: PlayedStep) -> Iterator[str]:
-    for button, directives in zip(step.buttons, done.lines, strict=True):
-        lines = [*directives, *([f"play {format_duration(button.wait_ms * 1_000)}"] if button.wait_ms else [])]
-        if lines:
-            label = one_line(button.label).translate(_ROUND_BRACKETS)
-            yield f"[{label or MISSING}]{{{'; '.join(lines)}}}"
+    for button, end in zip(step.buttons, done.ends, strict=True):
+        yield f"[{one_line(button.label).translate(_ROUND_BRACKETS) or MISSING}]{{play to {end}}}"
 
 
-def _question(name: str, question: DraftQuestion, ask: str, done: PlayedStep, began_us: int, played: DraftRun) -> str:
-    """Write a prediction that is asked when the step begins, and decided at its last event."""
-    answer = min(question.answer, len(question.options) - 1)
-    directives = [line for lines in done.lines for line in lines]
-    since_us = done.acted[1] if done.acted is not None else began_us
+def _question(name: str, question: DraftQuestion, done: PlayedStep) -> str:
+    """Write a vote that is decided at the end of its step."""
+    answer = None if question.answer is None else min(question.answer, len(question.options) - 1)
+    asked_at = min(done.start + question.asked_after, done.position)
     wrong = next(option for at, option in enumerate(question.options) if at != answer)
     fields = {
-        "ask": ask,
-        # If the step repeats its last action, the wait must not begin at an earlier occurrence.
-        "after": "; ".join(line for line in directives if line == directives[-1]),
-        "wait": format_duration(max(0, (done.last_event_us or 0) - since_us)),
-        "answer": OPTION_IDS[answer],
+        "ask": f"events >= {asked_at}" if asked_at > done.start else "start",
+        "when": f"events >= {done.position}",
+        "answer": NO_ANSWER if answer is None else OPTION_IDS[answer],
+        "points": 0 if answer is None else "",
         "ordered": "yes" if question.is_ordered else "",
         "source": "none",
         "aim": one_line(wrong.text) or MISSING,
@@ -164,20 +156,9 @@ def _question(name: str, question: DraftQuestion, ask: str, done: PlayedStep, be
     options = [
         _container(
             f"option {OPTION_IDS[at]}",
-            {"when": when, "because" if at == answer else "instead": _question_text(option.feedback)},
-            _question_text(option.text),
+            {"because" if at == answer else "instead": one_line(option.feedback) and _escape(option.feedback)},
+            _escape(option.text),
         )
-        for at, (option, when) in enumerate(zip(question.options, _conditions(question, answer, played), strict=True))
+        for at, option in enumerate(question.options)
     ]
-    return _container(f"predict {name}", fields, _question_text(question.prompt), *options)
-
-
-def _conditions(question: DraftQuestion, answer: int, played: DraftRun) -> list[str]:
-    if question.is_fixed:
-        return [OTHERWISE if at == answer else NEVER for at in range(len(question.options))]
-    conditions: list[str] = []
-    for option in question.options:
-        is_default = option.condition == OTHERWISE and OTHERWISE not in conditions
-        is_valid = is_default or not condition_problem(option.condition, played.servers)
-        conditions.append(option.condition.strip() if is_valid else NEVER)
-    return conditions
+    return _container(f"vote {name}", fields, _escape(question.prompt), *options)

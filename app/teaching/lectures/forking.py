@@ -99,3 +99,6 @@ def _answer(room: Room, choices: Choices) -> None:
         # The answer may come from a branch with other options. The question then stays open.
         with contextlib.suppress(RequestError):
             room.tell_question(guide.answer(room.branch, held.id, choices[held.id], int(time())))
+            if guide.scenario.run is not None:
+                room.tell_progress()
+                _answer(room, choices)

@@ -157,6 +157,7 @@ const roomOf = (seat, attending) => (lab, listeners) => {
       openWork: async (file, failed) =>
         await (await loadWorkDialogs()).showWorkFile(file, failed, (says) => lab.notify({ says })),
       playHarm: async (lab, variant) => await (await import("../practice/show_me.js")).showHarm(lab, variant),
+      addToLecture: async (lab) => await (await import("../teaching/lectures/add_example.js")).addToLecture(lab),
       beginAnew: attending?.beginAnew ?? beginAnew,
     },
   };

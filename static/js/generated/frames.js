@@ -612,7 +612,7 @@
  * one of the questions in `shown_outcomes` would be late, and earn no points. `locked_answers` has the choices that
  * the learner has locked in during other runs, by question. They replace any answer in this one. The `unasked`
  * questions have not come up since a step was opened. If one was answered before, its text describes a moment that is
- * yet to come.
+ * yet to come. `left_at` is the position at which the branch has left the scenario's fixed run.
  * @typedef {object} Goals
  * @property {string} branch
  * @property {Goal[]} goals
@@ -628,6 +628,7 @@
  * @property {string[]} [shown_outcomes]
  * @property {{[key: string]: string}} [locked_answers]
  * @property {string[]} [unasked]
+ * @property {number} [left_at]
  */
 
 /**

@@ -4,10 +4,13 @@
 
 /**
  * A button that carries out Raft script, which may be empty, and then lets time run.
+ *
+ * Before that, it plays the `run` between two notes, which is Raft script with one directive on each line.
  * @typedef {object} DraftButton
  * @property {string} label
  * @property {string} script
  * @property {number} wait_ms
+ * @property {string} [run]
  */
 
 /**
@@ -26,19 +29,21 @@
  */
 
 /**
- * A question. `answer` is the index of the right option. If it `is_fixed`, the conditions are ignored.
+ * A question. `answer` is the index of the right option, or null in an opinion poll.
  *
- * Students see the options shuffled, unless the question `is_ordered`.
+ * If it `is_fixed`, the conditions are ignored. Students see the options shuffled, unless the question `is_ordered`.
+ * It is `asked_after` this many of its step's events.
  * @typedef {object} DraftQuestion
  * @property {string} prompt
  * @property {boolean} is_fixed
- * @property {number} answer
+ * @property {number|null} answer
  * @property {DraftOption[]} options
  * @property {boolean} [is_ordered]
+ * @property {number} [asked_after]
  */
 
 /**
- * A sentence on the picture. `target` is a server, such as `S1`, or one of its entries, such as `S1:4`.
+ * A sentence on the picture. `target` lists what it points at, such as `S1 S2:4`.
  * @typedef {object} DraftNote
  * @property {string} target
  * @property {string} text
@@ -99,17 +104,48 @@
  */
 
 /**
- * A run from the lab as Raft script, to be turned into buttons.
+ * A run from the lab as Raft script, with its notes.
  * @typedef {object} RecordedRun
  * @property {string} script
  */
 
 /**
- * The buttons of a run. If it `continues` the draft's own run, they are only the additional ones.
+ * A run as a draft. If it `continues` the edited draft's run, it has only the additional steps.
  * @typedef {object} Recording
- * @property {string} setup
- * @property {DraftButton[]} buttons
+ * @property {Draft} draft
  * @property {boolean} continues
+ */
+
+/**
+ * A run to add to a lecture. It `replaces` the one with the same title, unless that has been presented.
+ *
+ * `title` is used if the run has none of its own.
+ * @typedef {object} NewExample
+ * @property {string} script
+ * @property {string} [title]
+ * @property {boolean} [replaces]
+ */
+
+/**
+ * The material that was made of a run, and its scenario.
+ * @typedef {object} AddedExample
+ * @property {string} material
+ * @property {string} lesson
+ * @property {string} scenario
+ */
+
+/**
+ * A lecture that takes examples. `running` is its ID once it has started.
+ *
+ * `replaceable` has the titles of its examples that haven't been presented.
+ * @typedef {object} OpenLecture
+ * @property {string} course
+ * @property {string} course_title
+ * @property {string} assignment
+ * @property {string} title
+ * @property {string|null} running
+ * @property {number|null} starts
+ * @property {string[]} replaceable
  */
 
 /**
@@ -200,9 +236,10 @@
  */
 
 /**
- * The result of checking material. `script` reproduces a draft's run in the lab.
+ * The result of checking material. Only `problems` prevent publishing. `script` reproduces a draft's run.
  * @typedef {object} Review
  * @property {FieldProblem[]} problems
+ * @property {FieldProblem[]} warnings
  * @property {Condition[]} conditions
  * @property {StepOffers[]} steps
  * @property {string} script

@@ -43,6 +43,7 @@
  * @property {(file: File, failed: (says: string) => void) => Promise<void>} openLog open a log from another Raft
  *   implementation
  * @property {(lab: Lab) => Promise<void>} saveWork
+ * @property {(lab: Lab) => Promise<void>} addToLecture
  * @property {(file: {name: string, traces: string[]}, failed: (says: string) => void) => Promise<void>} openWork
  * @property {(lab: Lab, variant: string) => Promise<void>} openChallenge
  * @property {(lab: Lab, variant: string) => Promise<void>} playHarm

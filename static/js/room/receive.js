@@ -385,6 +385,7 @@ export function createReceive(lab) {
       if (opening && uiState.judged && opening.number !== uiState.opening?.number) forgetActsFrom(lab, opening.step);
       Object.assign(uiState, { opening, skipped, latest, shownOutcomes, lockedAnswers, unasked });
       uiState.goals = frame.goals;
+      uiState.leftAt = frame.left_at;
       uiState.judged = frame.branch;
       uiState.began = frame.began ?? [];
       // Only after the last step is the current one beyond those that have begun. A rewind does not undo that.

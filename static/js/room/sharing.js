@@ -16,7 +16,7 @@ import { count } from "../words/numbers.js";
  * Download the run on the screen as a script. If that fails, show a notice and return null.
  * @param {Lab} lab
  */
-async function scriptOf(lab) {
+export async function scriptOf(lab) {
   const answer = await fetch(lab.source.file("script", shownRun(lab)).href).catch(() => null);
   if (answer?.ok) return await answer.text();
   lab.notify({ says: t("You're offline. This needs a connection.") });

@@ -13,6 +13,7 @@ import { nameAuthorsIn } from "../raft/lamps.js";
 import { adoptPaceOf } from "../raft/times.js";
 import { chosenAnswer, decisionOf, shownCause } from "./answers.js";
 import { shownDecision } from "./decision.js";
+import { actedOf } from "./fixed_run.js";
 import { layoutOf } from "./layout.js";
 import { openOtherRun } from "./other_run.js";
 import { speedAfter } from "./pacing.js";
@@ -46,6 +47,7 @@ import { speedAfter } from "./pacing.js";
  * @property {{figure: import("../generated/frames.js").StepFigure, from: number}|null} [cause] the selected moment of
  *   an answer, and the position to return to
  * @property {string[]} [unexpected]
+ * @property {number} [leftAt] the position at which the branch has left the lesson's fixed run
  * @property {boolean} [isComplete]
  * @property {string} judged
  * @property {"ring"|"spacetime"} view
@@ -340,7 +342,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     pinned: uiState.pinned,
     awaitsAnswer: noted.noteStop?.isQuestion || uiState.needs?.awaitsAnswer,
     gestures: uiState.needs?.gestures,
-    acted: uiState.acted,
+    acted: actedOf(uiState, edge.position),
     showing: playhead.showing,
     actedAt: uiState.actedAt,
     movedAt: uiState.movedAt,

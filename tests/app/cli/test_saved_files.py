@@ -56,7 +56,6 @@ def test_trace_is_read_in_every_saved_form(
     assert ": identical, " in capsys.readouterr().out
     assert main(["export", str(file), "--format", "script"]) == 0
     assert "client c1 put name Zoë\n" in capsys.readouterr().out
-    assert main(["lessons", "record", str(file), "--out", str(tmp_path / "04-mine" / "01-did")]) == 0
 
 
 @as_saved

@@ -6,20 +6,14 @@ import asyncio
 import json
 import re
 from collections.abc import Callable
-from io import BytesIO
-from pathlib import Path
 from typing import Any
-from zipfile import ZipFile
 
 import pytest
 from fastapi import FastAPI
 
-from app.common.data import data_folder
 from app.common.wire.schema import asyncapi, frames_schema
 from app.lab.live.opening import MAX_TRACE
 from app.lab.live.recording import is_signed
-from app.learning.lesson_tools.check import check_scenario
-from app.learning.lessons import load
 from app.teaching.context import Context
 from raft_core.script import parse
 from raft_core.trace.read import read_trace
@@ -109,22 +103,6 @@ def test_exported_script_reproduces_the_run(client: Browser) -> None:
     ]
     assert json.loads(ends[0])["digest"] == json.loads(ends[1])["digest"]
     assert ends[0] == ends[1]
-
-
-@pytest.mark.slow
-def test_exported_scenario_passes_the_lesson_check(client: Browser, tmp_path: Path) -> None:
-    script = "cluster S1 S2 S3 seed=7\ntimeout S2\nrun until leader = S2\nclient c1 put x 1\nrun 1s\n"
-    seat = opened(client, script=script)
-    answer = client.get(f"/api/rooms/{seat['room']}/scenario?key={seat['watch']}")
-    assert answer.headers["content-type"] == "application/zip"
-    assert answer.headers["content-disposition"].endswith('-main.zip"')
-    with ZipFile(BytesIO(answer.content)) as archive:
-        archive.extractall(tmp_path / "lessons" / "01-mine")
-    lesson = (data_folder("lessons") / "template" / "lesson.md").read_text(encoding="utf-8")
-    (tmp_path / "lessons" / "01-mine" / "lesson.md").write_text(lesson.replace("my-lesson", "mine"), encoding="utf-8")
-    (found,) = load(tmp_path / "lessons").working
-    assert check_scenario(found.scenarios[0], found).problems == []
-    assert "x=1 is committed" in [goal.title for goal in found.scenarios[0].goals]
 
 
 def test_trace_signature_detects_tampering(client: Browser, app: FastAPI) -> None:

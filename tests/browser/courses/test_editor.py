@@ -36,8 +36,10 @@ def play(page: Page) -> None:
     before = event.inner_text()
     lab.locator("#client").get_by_role("button", name="Write x").click()
     expect(event).not_to_have_text(before)
+    lab.locator("#time").get_by_role("button", name="Play", exact=True).click()
+    expect(lab.locator("#logs")).to_contain_text("commit 2")
     page.get_by_role("button", name="Use this run").click()
-    expect(page.get_by_role("textbox", name="Button 2")).to_have_value("Crash S4, S5")
+    expect(page.get_by_role("textbox", name="Button 1")).to_have_value("Play this step")
 
 
 def write(page: Page) -> None:
@@ -49,7 +51,7 @@ def write(page: Page) -> None:
     page.get_by_role("button", name="Publish").click()
     expect(page.get_by_text("This can't be published yet")).to_be_visible()
     expect(page.get_by_label("Title", exact=True)).to_be_focused()
-    expect(page.get_by_text("6 problems to fix")).to_be_visible()
+    expect(page.get_by_text("3 problems to fix")).to_be_visible()
     expect(page.get_by_label("Heading")).to_have_accessible_description("Fill this in.")
     assert violations(page) == []
 
@@ -82,8 +84,13 @@ def answer_and_press_buttons(page: Page) -> None:
     expect(lesson).to_contain_text(TEXT)
     lesson.get_by_role("radio", name="Yes").check()
     lesson.get_by_role("button", name="Lock in answer").click()
-    for name in ("Let S1 time out", "Crash S4, S5", "Write"):
-        lesson.locator("button.act.next", has_text=name).click()
+    # The verdict must not be skipped after a reload, and the button must undo the student's own moves.
+    expect(lesson).to_contain_text("Your answer is locked")
+    page.reload()
+    page.locator('.node[data-server="S1"]').click()
+    page.keyboard.press("c")
+    page.locator('.node.down[data-server="S1"]').wait_for()
+    lesson.locator("button.act.next", has_text="Play this step").click()
     expect(lesson).to_contain_text("You were right")
     expect(lesson).to_contain_text(CONCLUSION)
     expect(page.locator(".figure-note")).to_have_text(NOTE)
@@ -124,7 +131,7 @@ def test_text_from_a_second_tab_outlasts_a_conflict(page: Page, server: Server, 
     watch.errors[:] = [said for said in watch.errors if "409" not in said]
 
 
-def test_a_step_without_a_goal_is_published_with_the_one_that_its_buttons_meet(page: Page, server: Server) -> None:
+def test_a_step_needs_no_goal(page: Page, server: Server) -> None:
     course = create_course(Visitor(page, server), projects=0)
     page.goto(f"{server.url}/courses/{course}#material")
     StaffPage(page).press("Write a lesson")
@@ -132,12 +139,11 @@ def test_a_step_without_a_goal_is_published_with_the_one_that_its_buttons_meet(p
     page.keyboard.press("c")
     page.frame_locator("iframe[title='Play the situation']").locator('.node.down[data-server="S2"]').wait_for()
     page.get_by_role("button", name="Use this run").click()
-    expect(page.get_by_text("the goal will be “S2 is down”")).to_be_visible()
-    for label in ("Title", "Heading", "What students read"):
+    expect(page.get_by_role("textbox", name="Button 1")).to_be_visible()
+    for label in ("Title", "Heading"):
         page.get_by_label(label, exact=True).fill("One down")
     page.get_by_role("button", name="Publish").click()
     expect(page.get_by_role("link", name="Assign as homework")).to_be_visible()
-    expect(page.get_by_label("Shown as")).to_have_value("S2 is down")
 
 
 @pytest.mark.timeout(2 * LIMIT_S)

@@ -20,14 +20,16 @@ from app.common.wire.course.base import CourseRequest
 from app.common.wire.course.grades import ExportedFile
 from app.lab.live.opening import SANDBOX, OpenRoomRequest, open_room
 from app.learning.lessons import Catalogue
-from app.learning.lessons.history import read_revision
+from app.learning.lessons.history import Document, read_revision
 from app.learning.practice.documents import translate
 from app.teaching.context import Context
 from app.teaching.courses.course import Course
+from app.teaching.courses.examples import add_example, open_lectures
 from app.teaching.courses.material import PREVIEW, Material, check_version
-from app.teaching.drafts import archive, buttons, jobs
+from app.teaching.drafts import archive, examples, jobs
 from app.teaching.drafts.preview import play_steps
-from app.teaching.drafts.texts import DraftErrors
+from app.teaching.drafts.texts import DraftErrors, DraftLabels
+from app.teaching.drafts.writing import one_line
 from app.teaching.routes.courses.auth import CourseAuth, respond
 from raft_core.sim.scenario import EDITION
 
@@ -135,18 +137,18 @@ def _add_authoring_routes(router: APIRouter, context: Context, runner: _JobRunne
         """Return the lesson's mistakes, and the goals and questions that would fit each step."""
         course, found = find(request, identity, material)
         result, reason = await runner.attempt(course, partial(jobs.review, found.content))
-        failed = wire.Review(problems=[{"field": "", "says": reason}], conditions=[], steps=[], script="")
+        failed = wire.Review(problems=[{"field": "", "says": reason}], warnings=[], conditions=[], steps=[], script="")
         return respond(translate(result or failed, context.words(request)))
 
     @router.post("/{material}/recording")
     async def record(request: Request, identity: str, material: str) -> JSONResponse:
-        """Convert a run to buttons. The draft is not changed."""
+        """Convert a run to steps, one for each note. The draft is not changed."""
         course, found = find(request, identity, material)
         body, draft = await auth.body(request, wire.RecordedRun, MAX_BODY_BYTES), found.content
         if not isinstance(draft, wire.Draft):
             raise _invalid(DraftErrors.not_a_draft())
-        recording = await runner.run(course, partial(buttons.record, draft, body.script))
-        return respond(translate(recording, context.words(request)))
+        label = context.words(request)(DraftLabels.play())
+        return respond(await runner.run(course, partial(examples.record, draft, body.script, label)))
 
     @router.post("/{material}/preview")
     async def preview(
@@ -187,6 +189,38 @@ def _add_authoring_routes(router: APIRouter, context: Context, runner: _JobRunne
         return respond(ExportedFile(name=name, content=b64encode(content).decode(), notes=[]))
 
 
+def examples_router(context: Context) -> APIRouter:
+    """Create the routes that add a run to a lecture."""
+    router = APIRouter(prefix="/api")
+    auth, courses, runner = CourseAuth(context), context.courses, _JobRunner(context)
+    adding: WeakValueDictionary[str, asyncio.Lock] = WeakValueDictionary()
+
+    @router.get("/lectures")
+    async def list_open_lectures(request: Request) -> JSONResponse:
+        """List the planned and running lectures to which the client can add an example."""
+        own = (each for each in courses.all if auth.courses.staff(request, each) is not None)
+        return respond([lecture for course in own for lecture in open_lectures(courses, course)])
+
+    @router.post("/courses/{identity}/assignments/{assignment}/examples")
+    async def add(request: Request, identity: str, assignment: str) -> JSONResponse:
+        """Add a run with its notes to a lecture, after its other planned scenarios."""
+        course, staff = auth.staff(request, identity)
+        body = await auth.body(request, wire.NewExample, MAX_BODY_BYTES, DraftErrors.run_too_long())
+        async with adding.setdefault(course.id, asyncio.Lock()):
+            label = context.words(request)(DraftLabels.play())
+            draft = await runner.run(course, partial(examples.draft_of, body.script, label, one_line(body.title)))
+            if not draft.title:
+                raise _invalid(DraftErrors.no_title())
+
+            async def build(lesson: str) -> Document:
+                return await runner.run(course, partial(jobs.build, draft, lesson, False))
+
+            added = await add_example(courses, course, assignment, draft, build, replaces=body.replaces, by=staff.name)
+        return respond(added, 201)
+
+    return router
+
+
 def editor_pages_router(context: Context) -> APIRouter:
     """Create the routes for the editor's pages. They contain no data of a course."""
     router = APIRouter(prefix="/courses/{identity}", default_response_class=HTMLResponse)
@@ -210,4 +244,4 @@ def editor_pages_router(context: Context) -> APIRouter:
     return router
 
 
-ROUTERS: Final = (material_router, editor_pages_router)
+ROUTERS: Final = (material_router, examples_router, editor_pages_router)

@@ -3,6 +3,7 @@
 /** @import { Lab } from "../lab.js" */
 
 import { ask, WAIT } from "../lab.js";
+import { fixedActs } from "../../state/fixed_run.js";
 import { openQuestion, pausedAct } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { countDone, doneBefore, withAct } from "../acted.js";
@@ -21,7 +22,10 @@ import { switchBranch, sync } from "./requests.js";
 export function act(lab, { text, step: id, id: done, isOnce }) {
   if (!mayAct(lab)) return;
   const { uiState, playhead } = lab;
-  if (resumePaused(lab, done) || showAgain(lab, done)) return;
+  const fixed = fixedActs(uiState, playhead.edge.position);
+  const played = fixed?.done.find(({ id }) => id === done);
+  if (played) return lab.send({ type: "watch_again", from: played.from, to: played.to });
+  if (!fixed && (resumePaused(lab, done) || showAgain(lab, done))) return;
   playhead.stopShowing();
   lab.dismiss(WAIT);
   backToNewest(lab);

@@ -7,20 +7,10 @@ import { button } from "../../page/buttons.js";
 import { html, repeat } from "../../page/html.js";
 import { t, tc } from "../../words/translate.js";
 import { confirmAction } from "../shared/dialog.js";
-import { muted } from "../shared/templates.js";
 import { addButton, checkedField, conditionField, idOf, problemsAt, removeButton, textField } from "./fields.js";
 import { figureFields } from "./figure_form.js";
 import { questionFields } from "./question_form.js";
-import {
-  defaultGoal,
-  MAX_BUTTONS,
-  MAX_GOALS,
-  MAX_STEPS,
-  MAX_WAIT_S,
-  newStep,
-  removeStep,
-  waitButton,
-} from "./steps.js";
+import { MAX_BUTTONS, MAX_GOALS, MAX_STEPS, MAX_WAIT_S, newStep, removeStep, waitButton } from "./steps.js";
 
 const REMOVE_STEP_DIALOG = {
   title: t("Remove this step?"),
@@ -62,13 +52,24 @@ function buttonFields(editing, { steps }, number, at) {
       step="any" autocomplete="off" value="${own.wait_ms / 1000}" @input="${setWait}" @change="${showWait}">
   `;
   const code = { isCode: true, placeholder: t("crash S1") };
+  const scriptLabel = own.run ? t("What it does after that") : t("What it does, in Raft script");
+  const recorded = { isCode: true, rows: 4, maxlength: null };
   return html`
     <div class="editor-button" role="group" aria-label="${t("Button {n}", { n: at + 1 })}">
       ${textField(editing, prefix, own, "label", t("Button {n}", { n: at + 1 }))}
       ${checkedField(`${prefix}wait_ms`, t("then play (s)"), wait)}
       <details>
         <summary>${t("More")}</summary>
-        ${textField(editing, prefix, own, "script", t("What it does, in Raft script"), code)}
+        ${own.run &&
+          textField(
+            editing,
+            prefix,
+            /** @type {{run: string}} */ (own),
+            "run",
+            t("The recorded run, in Raft script"),
+            recorded,
+          )}
+        ${textField(editing, prefix, own, "script", scriptLabel, code)}
         <div class="course-actions">
           ${at > 0 && steps.length < MAX_STEPS && button(t("Start a new step here"), split)}
           ${button(t("Remove"), remove)}
@@ -86,7 +87,6 @@ function buttonFields(editing, { steps }, number, at) {
 function goalFields(editing, step, number) {
   const { goals } = step;
   const { conditions, steps } = editing.review;
-  const fallback = defaultGoal(step, number, editing.review);
   const titles = new Map(conditions.map(({ condition, title }) => [condition, title]));
   /** The conditions that this step's buttons make true. */
   const reachable = steps[number]?.goals ?? [];
@@ -122,7 +122,6 @@ function goalFields(editing, step, number) {
     <fieldset>
       <legend>${t("Goals")}</legend>
       ${rows}
-      ${fallback && muted(t("Unless you add a goal or a question, the goal will be “{text}”.", fallback))}
       ${problemsAt(`steps.${number}.goals`)}
       ${goals.length < MAX_GOALS && addButton(t("Add a goal"), add)}
     </fieldset>
@@ -174,7 +173,7 @@ function stepFields(editing, draft, number) {
 export function draftFields(editing, draft) {
   const addStep = () => editing.structureChanged(`steps.${draft.steps.push(newStep([])) - 1}.title`);
   return html`
-    ${textField(editing, "", draft, "title", t("Title"), { maxlength: 80 })}
+    ${textField(editing, "", draft, "title", t("Title"), { maxlength: 100 })}
     ${textField(editing, "", draft, "summary", t("Summary (optional)"))}
     ${repeat(draft.steps, (step) => step, (_, number) => stepFields(editing, draft, number))}
     ${draft.steps.length < MAX_STEPS && addButton(t("Add a step"), addStep)}

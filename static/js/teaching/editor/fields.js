@@ -121,8 +121,9 @@ export const addButton = (label, click) => button(label, click, { look: "add", i
  * Show each problem at its field, or at the empty path if the form has no such field.
  * @param {Element} root
  * @param {FieldProblem[]} problems
+ * @param {FieldProblem[]} [warnings] which don't prevent publishing
  */
-export function showProblems(root, problems) {
+export function showProblems(root, problems, warnings = []) {
   const places = [...root.querySelectorAll("div[data-path]")].map((node) => ({
     node,
     path: node.getAttribute("data-path") ?? "",
@@ -130,7 +131,10 @@ export function showProblems(root, problems) {
   const paths = new Set(places.map(({ path }) => path));
   for (const { node, path } of places) {
     const own = problems.filter(({ field }) => (paths.has(field) ? field : "") === path);
-    render(own.map(({ says }) => html`<p>${icon("alert")}<span>${says}</span></p>`), node);
+    const advice = warnings.filter(({ field }) => field === path).map(({ says }) =>
+      html`<p class="advice">${says}</p>`
+    );
+    render([own.map(({ says }) => html`<p class="problem">${icon("alert")}<span>${says}</span></p>`), advice], node);
     document.getElementById(idOf(path))?.setAttribute("aria-invalid", String(own.length > 0));
     if (own.length > 0) node.closest("details")?.setAttribute("open", "");
   }
@@ -141,7 +145,7 @@ export function showProblems(root, problems) {
  * @param {Element} root
  */
 export function focusFirstProblem(root) {
-  const first = root.querySelector("div[data-path]:not(:empty)");
+  const first = root.querySelector("div[data-path]:has(.problem)");
   if (!(first instanceof HTMLElement)) return;
   (document.getElementById(idOf(first.dataset.path ?? "")) ?? first).focus({ preventScroll: true });
   first.scrollIntoView({ block: "center" });

@@ -8,16 +8,9 @@ import { button } from "../../page/buttons.js";
 import { html, repeat } from "../../page/html.js";
 import { t, tc } from "../../words/translate.js";
 import { say } from "../courses/page.js";
-import { confirmAction } from "../shared/dialog.js";
 import { control } from "../shared/fields.js";
 import { addButton, checkedField, idOf, problemsAt, removeButton, textField } from "./fields.js";
-import { endStepAt, findMoment, MAX_NOTES } from "./steps.js";
-
-const MOVE_DIALOG = {
-  title: t("Move the figure to this moment?"),
-  text: t("This step already has a figure at another moment. Its notes and conclusion move with it."),
-  submit: tc("figure", "Move"),
-};
+import { MAX_NOTES } from "./steps.js";
 
 /**
  * Return the server or entry that is selected in the lab, if any.
@@ -26,10 +19,10 @@ const MOVE_DIALOG = {
 export const selectedTarget = (vm) =>
   vm?.selection?.kind === "server" || vm?.selection?.kind === "entry" ? vm.selection.id : null;
 
-/** @param {string} target such as S1 or S1:4 */
+/** @param {string} target such as S1 or S1:4, or the marks of a note from the lab */
 export function nameOf(target) {
-  const [server, index] = target.split(":");
-  return index ? t("entry {index} of {server}", { index, server }) : server;
+  const [, server, index] = /^(S\d):(\d+)$/.exec(target) ?? [];
+  return index ? t("entry {index} of {server}", { index, server }) : target || t("Nothing");
 }
 
 /**
@@ -48,31 +41,14 @@ function addNote(editing, { steps }, number, target) {
 }
 
 /**
- * End a step at the moment that the preview shows, even if it is playing, and add a note to what is selected there.
+ * Add a note to what is selected in the preview, on the figure of the step that it shows.
  * @param {Editing} editing
  * @param {Draft} draft
  * @param {ViewModel} vm
  */
 export function addNoteAt(editing, draft, vm) {
-  const shown = draft.steps.slice(0, Number(vm.lessonStep?.replace("step-", "")));
-  const actions = vm.steps.filter(({ position, cause }) => position <= vm.position && cause.kind === "intervention");
-  const moment = findMoment(shown, actions.map(({ time_us }) => time_us), vm.time_us);
-  if (!moment || vm.unexpected?.length) {
-    return say(
-      t("A note has to be at a moment that the step's buttons can reach. Start over and press only those buttons."),
-    );
-  }
-  const [{ number }, count] = [moment, draft.steps.length];
-  const moves = vm.position !== editing.review.steps[number]?.position;
-  const add = () => {
-    if (moves && !endStepAt(draft.steps, moment)) return say(t("There is no room for the rest of this step."));
-    if (moves && (number + 1 < count || draft.steps.length > count)) {
-      say(t("Step {n} now ends at this moment, and the next step continues from there.", { n: number + 1 }));
-    }
-    addNote(editing, draft, number, selectedTarget(vm) ?? "");
-  };
-  if (moves && draft.steps[number].figure) confirmAction(MOVE_DIALOG, () => Promise.resolve(), add);
-  else add();
+  const number = Number(vm.lessonStep?.replace("step-", "")) - 1;
+  if (draft.steps[number]) addNote(editing, draft, number, selectedTarget(vm) ?? "");
 }
 
 /**

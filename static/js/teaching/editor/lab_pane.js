@@ -17,12 +17,12 @@ import { control } from "../shared/fields.js";
 import { muted } from "../shared/templates.js";
 import { addNoteAt, nameOf, selectedTarget } from "./figure_form.js";
 import { LabFrame } from "./lab_frame.js";
-import { MAX_BUTTONS, MAX_STEPS, newStep } from "./steps.js";
+import { MAX_STEPS, withRun } from "./steps.js";
 
 const REPLACE_DIALOG = {
   title: t("Replace the buttons?"),
   text: t(
-    "This run isn't a continuation of the earlier one. Your texts, goals, questions and figures are kept. Check that they are still accurate.",
+    "This run isn't a continuation of the earlier one. Its notes replace the figures and questions of your steps. Check that your other texts are still accurate.",
   ),
   submit: t("Replace"),
 };
@@ -114,7 +114,7 @@ export class LabPane {
         look: "primary",
       });
     const hint = isPlaying
-      ? t("What you do here becomes the students' buttons.")
+      ? t("Each note that you add here becomes a step.")
       : draft
       ? t("Students see this. To add a note, pause and select a server or an entry.")
       : t("This is what students see. It updates as you edit.");
@@ -150,7 +150,7 @@ export class LabPane {
     return this.#preview.show(this.#autosave.version, open, played > 0 ? `step-${played}` : undefined);
   }
 
-  /** Turn the run into buttons. The browser passes it on, because the room may be on another server than the course. */
+  /** Turn the run into steps. The browser passes it on, because the room may be on another server than the course. */
   async #record() {
     const [draft, seat] = [this.#draft, this.#play.seat];
     if (!draft || !seat) return;
@@ -165,17 +165,12 @@ export class LabPane {
       );
     }
     await this.#autosave.flush();
-    const { setup, buttons, continues } =
+    const { draft: recorded, continues } =
       /** @type {Recording} */ (await api("POST", `${this.#path}/recording`, { script: await response.text() }));
-    if (buttons.length === 0) {
-      return say(t("Nothing new has happened in the lab. Press Play, or click a server."));
-    }
     const apply = () => {
-      if (!continues) draft.steps.forEach((step) => step.buttons = []);
-      // More buttons would move the last step's figure.
-      else if (draft.steps.at(-1)?.figure && draft.steps.length < MAX_STEPS) draft.steps.push(newStep([]));
-      const step = draft.steps[continues ? draft.steps.length - 1 : 0];
-      [draft.setup, step.buttons] = [setup, [...step.buttons, ...buttons].slice(0, MAX_BUTTONS)];
+      const steps = continues ? [...draft.steps, ...recorded.steps] : withRun(draft.steps, recorded.steps);
+      if (steps.length > MAX_STEPS) return say(t("A lesson can have at most {n} steps.", { n: MAX_STEPS }));
+      Object.assign(draft, { title: draft.title || recorded.title, setup: recorded.setup, steps });
       this.#isPlaying = false;
       this.figureStep = null;
       this.#play.close();

@@ -17,7 +17,6 @@ import { Autosave } from "./autosave.js";
 import { draftFields, fileFields } from "./draft_form.js";
 import { focusFirstProblem, idOf, problemsAt, showProblems } from "./fields.js";
 import { LabPane } from "./lab_pane.js";
-import { defaultGoal } from "./steps.js";
 
 const path = `/material/${encodeURIComponent(main.dataset.material ?? "")}`;
 
@@ -28,7 +27,7 @@ const path = `/material/${encodeURIComponent(main.dataset.material ?? "")}`;
 function isFilledIn(field) {
   const control = document.getElementById(idOf(field));
   if (control instanceof HTMLInputElement || control instanceof HTMLTextAreaElement) return control.value !== "";
-  return !/^(run|steps\.\d+\.goals)$/.test(field);
+  return field !== "run";
 }
 
 /** @implements {Editing} */
@@ -41,7 +40,7 @@ class Editor {
   #conflict = mount(html`<div></div>`);
   #status = mount(html`<div class="editor-status"></div>`);
   /** @type {Review} */
-  review = { problems: [], conditions: [], steps: [], script: "" };
+  review = { problems: [], warnings: [], conditions: [], steps: [], script: "" };
   #isReviewing = false;
   /** Whether empty fields are marked as problems. In a new draft, they are not until the author tries to publish. */
   #isStrict;
@@ -176,28 +175,15 @@ class Editor {
 
   /** @param {Review} review */
   #showReview(review) {
-    const solved = this.#defaultGoals(review).map(({ number }) => `steps.${number}.goals`);
-    const open = review.problems.filter(({ field }) => !solved.includes(field));
+    const open = review.problems;
     const problems = this.#isStrict ? open : open.filter(({ field }) => isFilledIn(field));
     const n = problems.length;
     this.review = review;
     this.drawForm();
-    showProblems(this.#form, problems);
+    showProblems(this.#form, problems, review.warnings);
     if (n > 0) this.#drawStatus(t("{n:problem|problems} to fix before you publish", { n }), "problems");
     else if (open.length > 0) this.#drawStatus(t("Fill in the form, then publish it."));
     else this.#drawStatus(t("No problems found."), "ready");
-  }
-
-  /**
-   * Return the steps that get a goal when the material is published, each with its index and that goal.
-   * @param {Review} review
-   */
-  #defaultGoals(review) {
-    const { content } = this.#autosave;
-    return ("steps" in content ? content.steps : []).flatMap((step, number) => {
-      const goal = defaultGoal(step, number, review);
-      return goal ? [{ step, number, goal }] : [];
-    });
   }
 
   /** @returns {Promise<void>} */
@@ -205,12 +191,6 @@ class Editor {
     await this.#autosave.flush();
     // The last review may be older than the last change.
     this.review = /** @type {Review} */ (await api("GET", `${path}/review`));
-    const missing = this.#defaultGoals(this.review);
-    if (missing.length > 0) {
-      for (const { step, goal } of missing) step.goals.push(goal);
-      this.structureChanged();
-      return this.#publish();
-    }
     try {
       this.#drawHeader(await api("POST", `${path}/publish`, { version: this.#autosave.version }));
     } catch (error) {

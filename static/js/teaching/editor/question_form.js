@@ -7,15 +7,15 @@ import { html, live, repeat } from "../../page/html.js";
 import { t } from "../../words/translate.js";
 import { checkbox, menuEntries } from "../shared/fields.js";
 import { addButton, conditionField, problemsAt, removeButton, textField } from "./fields.js";
-import { waitButton } from "./steps.js";
 
 const JUDGE_LABELS = {
   run: t("The simulator: whatever happens is the right answer"),
   fixed: t("I do: the marked answer is always right"),
+  nobody: t("Nobody: it's an opinion poll without points"),
 };
 
 const MIN_OPTIONS = 2;
-const MAX_OPTIONS = 4;
+const MAX_OPTIONS = 6;
 
 /** @returns {DraftOption} */
 const newOption = () => ({ text: "", condition: "", feedback: "" });
@@ -30,8 +30,6 @@ function questionChoices(editing, step, number) {
   /** @param {DraftQuestion} question */
   function choose(question) {
     step.question = structuredClone(question);
-    // A question is decided while time passes.
-    if (step.buttons.length === 0) step.buttons.push(waitButton());
     editing.structureChanged(`steps.${number}.question.prompt`);
   }
   const offered = editing.review.steps[number]?.questions ?? [];
@@ -59,7 +57,8 @@ function optionFields(editing, question, number, at) {
   }
   function remove() {
     question.options.splice(at, 1);
-    question.answer = question.answer === at ? 0 : question.answer - Number(question.answer > at);
+    const { answer } = question;
+    if (answer !== null) question.answer = answer === at ? 0 : answer - Number(answer > at);
     editing.structureChanged(`steps.${number}.question.prompt`);
   }
   const { conditions, steps } = editing.review;
@@ -73,13 +72,13 @@ function optionFields(editing, question, number, at) {
   return html`
     <div class="editor-item" role="group" aria-label="${t("Answer {n}", { n: at + 1 })}">
       ${textField(editing, prefix, option, "text", t("Answer {n}", { n: at + 1 }))}
-      <label class="course-check">
+      <label class="course-check" ?hidden="${question.answer === null}">
         <input type="radio" name="answer-${number}" .checked="${live(at === question.answer)}" @change="${mark}">
         <span>${t("This is the right answer")}</span>
       </label>
       ${!question.is_fixed &&
         conditionField(editing, prefix, option, t("Right if this is true after the last button"), offered)}
-      ${textField(editing, prefix, option, "feedback", t("Feedback"), { rows: 2 })}
+      ${textField(editing, prefix, option, "feedback", t("Feedback (optional)"), { rows: 2 })}
       ${question.options.length > MIN_OPTIONS && removeButton(t("Remove answer {n}", { n: at + 1 }), remove)}
     </div>
   `;
@@ -93,11 +92,15 @@ function optionFields(editing, question, number, at) {
 export function questionFields(editing, step, number) {
   const { question } = step;
   const legend = html`<legend>${t("Question")}</legend>`;
-  const hint = html`<p class="field-h">${t("Students answer it before they press this step's buttons.")}</p>`;
+  const when = question?.asked_after
+    ? t("Students answer it during this step, before the outcome.")
+    : t("Students answer it before they press this step's buttons.");
+  const hint = html`<p class="field-h">${when}</p>`;
   if (!question) return html`<fieldset>${legend}${hint}${questionChoices(editing, step, number)}</fieldset>`;
   const prefix = `steps.${number}.question.`;
   const setJudge = (/** @type {{target: HTMLSelectElement}} */ { target }) => {
-    question.is_fixed = target.value === "fixed";
+    question.is_fixed = target.value !== "run";
+    question.answer = target.value === "nobody" ? null : question.answer ?? 0;
     editing.structureChanged();
   };
   const addOption = () => editing.structureChanged(`${prefix}options.${question.options.push(newOption()) - 1}.text`);
@@ -116,7 +119,10 @@ export function questionFields(editing, step, number) {
       <div class="field">
         <label for="judge-${number}">${t("Who decides")}</label>
         <select class="input" id="judge-${number}" @change="${setJudge}">
-          ${menuEntries(Object.entries(JUDGE_LABELS), question.is_fixed ? "fixed" : "run")}
+          ${menuEntries(
+            Object.entries(JUDGE_LABELS),
+            question.answer === null ? "nobody" : question.is_fixed ? "fixed" : "run",
+          )}
         </select>
       </div>
       ${problemsAt(`${prefix}answer`)}

@@ -27,8 +27,8 @@ const describeFollowers = (n) =>
  * @param {LectureDocument} known
  */
 function consequences({ head, splits }) {
-  const isUndecided = splits.some(({ own, answered, bars }) =>
-    !own && answered > 0 && bars.every(({ right }) => right === null)
+  const isUndecided = splits.some(({ own, answered, bars, came_true }) =>
+    !own && answered > 0 && !came_true && bars.every(({ right }) => right === null)
   );
   return [
     describeFollowers(head.following),

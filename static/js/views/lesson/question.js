@@ -36,6 +36,7 @@ const CLOSED_HEADINGS = {
   missed: t("The class moved on before you answered"),
   closed: t("The vote is closed"),
   told: t("What happened"),
+  opinion: t("This question has no right answer"),
 };
 
 const MARKS = /** @type {const} */ ({
@@ -48,6 +49,7 @@ const MARKS = /** @type {const} */ ({
   missed: "lock",
   closed: "lock",
   told: "eye",
+  opinion: "eye",
 });
 
 /**
@@ -57,6 +59,7 @@ const MARKS = /** @type {const} */ ({
  */
 function stageOf(question) {
   if (question.state === "locked" && question.chosen !== null && isPerBranch(question)) return "chosen";
+  if (question.details?.is_opinion && isJudged(question)) return "opinion";
   if (question.state === "open" || question.chosen !== null) return question.state;
   if (question.polled && question.state === "locked") return "closed";
   if (question.state !== "locked") return "told";
@@ -167,7 +170,7 @@ function drawFeedback({ question, kind, vm, mayAnswer, send }, status, retry) {
   }
   const says = state === "locked"
     ? describeLocked(question.chosen !== null || question.polled === true, isStepDone)
-    : ending && showsConclusion
+    : (ending && showsConclusion) || question.details?.is_opinion
     ? mistakeOf(question)
     : question.feedback ?? VERDICTS[state === "right" ? "right" : "wrong"];
   const isHere = isPast(vm, question.decided_on ?? null, position ?? 0);
@@ -198,6 +201,10 @@ function drawBriefly(question) {
   const { chosen, came_true, state, prompt } = question;
   const name = (/** @type {string} */ answer) => describeAnswer(question, answer);
   // A design has no outcome among its options, and a pick can have several right answers.
+  if (question.details?.is_opinion) {
+    const said = chosen !== null && t("You said: “{option}”. ", { option: name(chosen) });
+    return html`<p class="briefly"><small>${prompt}</small>${" "}${said}</p>`;
+  }
   const outcome = isPerBranch(question) || (state === "right" && question.picks) ? chosen : came_true;
   const answer = outcome && !(question.picks && outcome === "none") ? name(outcome) : null;
   // Two orders would not fit beside the explanation.
@@ -443,7 +450,7 @@ export class QuestionBox {
   }
 
   /**
-   * Handle the shortcuts: A to D select an option, and Enter submits it.
+   * Handle the shortcuts: A to F select an option, and Enter submits it.
    * @param {KeyboardEvent} event
    */
   #onKey(event) {

@@ -8,7 +8,7 @@ import { drawOptionVotes } from "./split.js";
 
 /** @import { Kind, QuestionContext } from "./asking.js" */
 
-const LETTERS = "abcd";
+const LETTERS = "abcdef";
 
 /** @type {Omit<Kind, "heading">} */
 export const multipleChoice = {

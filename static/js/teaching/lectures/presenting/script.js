@@ -7,7 +7,8 @@ import { html, mount } from "../../../page/html.js";
 /**
  * @typedef {{id: string, does: string, says: string}} Act
  * @typedef {{id: string, title: string, html: string, text: string, code?: string, reveal?: string, point?: string,
- *   goals: string[], question: string|null, acts: Act[], moves?: string[], views?: string[], figure?: object|null}} Step
+ *   goals: string[], question: string|null, acts: Act[], moves?: string[], views?: string[], figure?: object|null,
+ *   ends?: number[]}} Step
  */
 
 /** The number of characters below which a sentence says too little by itself. */
@@ -26,7 +27,7 @@ export function stepsOf(lesson) {
   const steps = parsed.get(lesson) ??
     (scenario?.steps ?? []).map((step) => ({
       ...step,
-      text: projectedText(step.html),
+      text: projectedText(step.html, Boolean(step.ends)),
       code: [...parse(step.html).querySelectorAll("pre")].map(({ outerHTML }) => outerHTML).join(""),
       point: step.reveal && firstSentence(step.reveal),
       acts: actsIn(step.solution?.html ?? step.html, step.id),
@@ -54,14 +55,15 @@ const parse = (source) => mount(html`<div .innerHTML="${source}"></div>`);
 /**
  * Return a step's HTML without the actions that stand alone, unless it has nothing else.
  * @param {string} source
+ * @param {boolean} isFixed whether the actions only play a fixed run, which needs no instructions
  */
-function projectedText(source) {
+function projectedText(source, isFixed) {
   const text = parse(source);
   for (const list of text.querySelectorAll(".task ol")) list.remove();
   for (const act of text.querySelectorAll("p > .act")) {
     if (act.parentElement?.textContent?.trim() === act.textContent) act.parentElement.remove();
   }
-  return text.textContent?.trim() ? text.innerHTML : source;
+  return isFixed || text.textContent?.trim() ? text.innerHTML : source;
 }
 
 /**

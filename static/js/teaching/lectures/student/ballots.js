@@ -23,6 +23,7 @@ export function asVoted(question, ballot) {
   if (ballot.is_void) {
     return { ...mine, chosen: null, feedback: t("The run was changed after you voted, so your vote isn't graded.") };
   }
+  if (question.details?.is_opinion && question.came_true !== null) return mine;
   const { right, feedback } = ballot;
   if (right === null && ballot.choice !== null) return { ...mine, state: "locked", feedback: null };
   if (question.state === "open" || question.state === "locked") return { ...mine, state: "locked", feedback: null };

@@ -27,7 +27,7 @@ from app.teaching.drafts import archive
 from app.teaching.drafts.playing import play, solution_of
 from app.teaching.drafts.review import Problems, find_problems, find_warnings, offers_for
 from app.teaching.drafts.texts import DraftErrors, DraftProblems
-from app.teaching.drafts.writing import write_lesson
+from app.teaching.drafts.writing import SCENARIO, write_lesson
 from raft_core.script import ScriptError
 
 Content = Draft | LessonFolder
@@ -35,6 +35,12 @@ Content = Draft | LessonFolder
 MAX_PROCESSOR_S: Final = 30.0
 DRAFT_FILE: Final = "editor.json"
 """The contents of the form in a downloaded lesson. Only the editor reads this file."""
+_SCENARIO_PATH: Final = f"01-{SCENARIO}/{SCENARIO_FILE}"
+_PLAYBACK: Final = re.compile(
+    r"^run:.*(?:\n- .*)*|^::: goal end-(?s:.*?)^:::$|^(?:ask|after|wait|when|holds|pace): .*|(?<=\])\{.*\}$"
+    r"|^::: (?:predict|vote)",
+    re.MULTILINE,
+)
 _PART: Final = re.compile(r"\b(step|question|goal)-(\d+)(?:-(\d+))?\b")
 
 
@@ -142,13 +148,22 @@ def download(content: Content) -> tuple[str, bytes]:
 
 
 def upload(data: bytes) -> Content:
-    """Read an archive. It opens in the form only if the form would write exactly its files."""
+    """Read an archive. It opens in the form only if its files haven't been changed by hand."""
     folder = archive.unpack(data)
     with suppress(KeyError, ValidationError, ScriptError):
         draft = Draft.model_validate_json(folder.files[DRAFT_FILE])
-        if {**_folder_of(draft).files, DRAFT_FILE: folder.files[DRAFT_FILE]} == folder.files:
+        written = {**_folder_of(draft).files, DRAFT_FILE: folder.files[DRAFT_FILE]}
+        if written == folder.files:
+            return draft
+        is_earlier = "\nrun:" not in folder.files[_SCENARIO_PATH]
+        if is_earlier and _without_playback(written) == _without_playback(folder.files):
             return draft
     return folder
+
+
+def _without_playback(files: dict[str, str]) -> dict[str, str]:
+    """Return a draft's files without the parts that releases before fixed runs wrote differently."""
+    return {**files, _SCENARIO_PATH: " ".join(_PLAYBACK.sub("", files[_SCENARIO_PATH]).split())}
 
 
 def _folder_of(content: Content) -> LessonFolder:

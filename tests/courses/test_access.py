@@ -72,7 +72,6 @@ ROUTES = {
     "GET /api/homework": (KEY,),
     "POST /api/homework": (KEY, {"title": "T", "lesson": LESSON}),
     "GET /api/lists": (KEY,),
-    "GET /api/lectures": (ANYBODY,),
     "POST /api/qr": (KEY, {"link": "x"}),
     "GET /api/courses": (ANYBODY,),
     "POST /api/courses": (KEY, {"title": "T", "owner": "N", "ends": 0}),

@@ -143,7 +143,7 @@ class MaterialStore:
         async with course.lock:
             current = self.find(course, old.id)
             check_version(current, old.version)
-            stored = keep_unknown(content.model_dump(), current.stored)
+            stored = keep_unknown(content.model_dump(exclude_unset=True), current.stored)
             return await self._write(replace(current, version=version, stored=stored, updated=int(now), by=by))
 
     async def publish(self, course: Course, material: Material, revision: Mapping[str, Any]) -> Material:

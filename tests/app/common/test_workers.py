@@ -157,7 +157,7 @@ def test_public_routes_submit_public_jobs_and_refuse_too_many(make_settings, mon
     method, path, options = {
         "practice": ("GET", "/api/practice/who-votes", {}),
         "log": ("POST", "/api/imports", {"content": "a line", "headers": {"content-type": LOG_TYPE}}),
-        "export": ("GET", f"{room}/offline", {"params": key}),
+        "export": ("GET", f"{room}/export/shiviz", {"params": key}),
         "trace": ("POST", "/api/rooms", {"json": {"trace": client.get(f"{room}/trace", params=key).text}}),
     }[kind]
 

@@ -35,7 +35,6 @@ from raft_core.programs.transcript import log_of
 from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Extras
 
-"""The placeholder name of a scenario exported from a run. Authors rename the folder."""
 ROOM_BODIES = Legal.room_bodies(
     empty="{}", lesson='{"lesson": "..", "scenario": ".."}', script='{"script": ".."}', trace='{"trace": ".."}'
 )

@@ -16,7 +16,7 @@ from app.learning.lessons.questions.base import Question, SolutionOutcome
 from app.learning.lessons.questions.design import FALLS, STANDS
 from app.learning.lessons.questions.form import RuleForm
 from app.learning.lessons.questions.repair import Repair
-from app.learning.lessons.questions.vote import Vote
+from app.learning.lessons.questions.vote import VoteQuestion
 from app.learning.lessons.repair_attacks import attack_on
 
 Proof = tuple[str, str]
@@ -42,7 +42,7 @@ def prove(question: Question, trial: LessonTrial) -> Proof:
         problem = _try_other_answers(question, trial)
     if problem:
         return f": {problem}", ""
-    if feedback(answer) is None and not isinstance(question, Vote):
+    if feedback(answer) is None and not isinstance(question, VoteQuestion):
         return " is decided without a reason", ""
     when = f"asked at event {asked.position}, decided at event {answer.decided_at}"
     return "", f": {question.summarize(answer.came_true)}, {when}"

@@ -13,11 +13,11 @@ from app.learning.lessons.questions.order import Order
 from app.learning.lessons.questions.pick import Pick
 from app.learning.lessons.questions.prediction import Prediction
 from app.learning.lessons.questions.repair import Repair
-from app.learning.lessons.questions.vote import Vote
+from app.learning.lessons.questions.vote import VoteQuestion
 
 KINDS: Final[Mapping[str, type[Question]]] = {
     "predict": Prediction,
-    "vote": Vote,
+    "vote": VoteQuestion,
     "pick": Pick,
     "order": Order,
     "number": Number,

@@ -19,7 +19,7 @@ NO_ANSWER: Final = "none"
 
 
 @dataclass(slots=True, frozen=True)
-class Vote(MultipleChoice):
+class VoteQuestion(MultipleChoice):
     """A question whose `answer` is revealed once the predicate `when` holds. It needs no feedback."""
 
     when: str
@@ -31,7 +31,7 @@ class Vote(MultipleChoice):
     inner_fields: ClassVar[Mapping[str, tuple[str, ...]]] = {"option": ("because", "instead")}
 
     @classmethod
-    def parse(cls, source: QuestionSource) -> Vote:
+    def parse(cls, source: QuestionSource) -> VoteQuestion:
         options = tuple(map(parse_option, source.inner("option", MAX_OPTIONS)))
         answer = source.required("answer").value
         source.check_answer(answer, [*(option.id for option in options), NO_ANSWER], "option of this question")

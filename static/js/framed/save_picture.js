@@ -167,7 +167,10 @@ export async function showPictureDialog(lab, stateFrom) {
   }
 
   async function saveNotes() {
-    const scenes = stopsOf(vm.notes ?? []).map((stop) => sceneAt(lab, vm.branch, stop));
+    const stops = stopsOf(vm.notes ?? []).filter(({ note, isQuestion }) =>
+      isQuestion || note.says || note.targets.length
+    );
+    const scenes = stops.map((stop) => sceneAt(lab, vm.branch, stop));
     const [drawings, files] = /** @type {[import("./svg_copy/copy.js").Drawing[], File[]]} */ ([[], []]);
     for await (const drawing of await draw(scenes)) {
       drawings.push(drawing);

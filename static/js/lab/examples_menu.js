@@ -47,7 +47,7 @@ function showExamples(title, send) {
     return html`
       <li>
         <button type="button" class="example" ?disabled="${isRemoved}" @click="${() => open(example)}">
-          <b>${subject}</b><span class="muted">${facts}</span>
+          <b>${subject}</b><span>${example.says}</span><span class="muted">${facts}</span>
         </button>
         ${button(isRemoved ? t("Undo") : tc("example", "Remove"), toggle, { look: "sm ghost", subject })}
       </li>

@@ -46,7 +46,7 @@ import {
   showViewpoint,
 } from "./actions/page.js";
 import { keepOtherRun, keepPreview, playOtherRun, showOtherRun } from "./actions/other_run.js";
-import { closeNote, goToNote, returnToExample, showNote, startExample } from "./actions/notes.js";
+import { becomeAuthor, closeNote, goToNote, returnToExample, showNote, startExample } from "./actions/notes.js";
 import {
   addNote,
   changeNote,
@@ -171,7 +171,10 @@ export function createSend(lab) {
   const { uiState, playhead } = lab;
   /** @type {{[Type in Action["type"]]: (action: Extract<Action, {type: Type}>) => void}} */
   const handlers = {
-    directive: (action) => intervene(lab, action),
+    directive: (action) => {
+      if (/(^|;)\s*(note|title)\s/i.test(action.text)) becomeAuthor(lab);
+      intervene(lab, action);
+    },
     hold: ({ isExact, time_us }) => hold(lab, isExact, time_us),
     release: ({ stays }) => release(lab, stays),
     act: (wanted) => act(lab, wanted),

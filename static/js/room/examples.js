@@ -4,85 +4,108 @@
 /** @import { Lab } from "./lab.js" */
 /** @import { Seat } from "./session.js" */
 
-import { at } from "../page/base.js";
 import { readJson, storedKeys, writeJson, writeText } from "../page/storage.js";
-import { forgetInTab } from "../page/tab_storage.js";
 import { t } from "../words/translate.js";
+import { shownNotes } from "./actions/notes.js";
 import { downloadUrl, enter, openRoom } from "./session.js";
 
-/** @typedef {Seat & {title: string, notes: number, script: string, edition: number, saved_s: number}} StoredExample */
+/**
+ * `id` names the room and the branch with the last note, and `says` is that note's text.
+ * @typedef {{id: string, title: string, notes: number, says: string, script: string, edition: number, saved_s: number}} StoredExample
+ */
 
 const PREFIX = "orbital-raft.example.";
-const SAVE_AFTER_MS = 150;
+const SAVE_AFTER_MS = 200;
 
 /**
  * Return the stored examples, the newest first.
+ * @param {string} [room] only those of this room
  * @returns {StoredExample[]}
  */
-export const listExamples = () =>
-  storedKeys(PREFIX).map(readJson).filter((each) => typeof each?.script === "string").sort((a, b) =>
-    b.saved_s - a.saved_s
-  );
+export const listExamples = (room) =>
+  storedKeys(room ? `${PREFIX}${room}.` : PREFIX).map(readJson).filter((each) => typeof each?.script === "string")
+    .sort((a, b) => b.saved_s - a.saved_s);
 
 /** @param {StoredExample} example */
-export const storeExample = (example) => writeJson(PREFIX + example.room, example);
+export const storeExample = (example) => writeJson(PREFIX + example.id, example);
 
-/** @param {{room: string}} example */
-export const forgetExample = ({ room }) => writeText(PREFIX + room, null);
+/** @param {StoredExample} example */
+export const forgetExample = ({ id }) => writeText(PREFIX + id, null);
 
 /**
- * Go to an example's room, which has all its branches, or to a new one if that has expired.
+ * Open an example in a new room, whose changes it then follows.
  * @param {StoredExample} example
  * @throws {import("./session.js").NoRoom}
  */
 export async function openExample(example) {
-  const { room, key, script, edition } = example;
-  const answer = await fetch(at(`/api/rooms/${encodeURIComponent(room)}?${new URLSearchParams({ key })}`)).catch(() =>
-    null
-  );
-  const seat = answer?.ok ? { room, key } : await openRoom({ script, edition });
-  if (seat.room !== room && storeExample({ ...example, ...seat })) forgetExample(example);
-  forgetInTab(`seen ${seat.room}`);
+  const seat = await openRoom({ script: example.script, edition: example.edition });
+  if (storeExample({ ...example, id: `${seat.room}.main` })) forgetExample(example);
   enter(seat);
 }
 
 /**
- * Create a view that stores the run whenever its author has changed the title or the notes.
+ * Return the fewest branches that together have all notes. The one on the screen stands for any whose notes it has.
+ * @param {Lab} lab
+ */
+function listNotedBranches(lab) {
+  const all = new Set([lab.playhead.branch, ...lab.uiState.notebook?.notes.map(({ branch }) => branch) ?? []]);
+  const noted = [...all].map((branch) => ({ branch, notes: shownNotes(lab, branch) }))
+    .sort((one, other) => other.notes.length - one.notes.length);
+  return noted.filter(({ notes }, at) =>
+    !noted.slice(0, at).some((other) => notes.every((note) => other.notes.includes(note)))
+  );
+}
+
+/**
+ * Replace the stored examples of a room. Each branch with notes of its own becomes one.
+ * @param {Lab} lab
+ * @param {Seat} seat
+ * @param {() => boolean} isOutdated
+ */
+async function keepExamples(lab, seat, isOutdated) {
+  const { notebook, edition } = lab.uiState;
+  /** @type {StoredExample[]} */
+  const examples = [];
+  for (const { branch, notes } of notebook?.title || notebook?.notes.length ? listNotedBranches(lab) : []) {
+    const answer = await fetch(downloadUrl(seat, "script", { branch })).catch(() => null);
+    if (!answer?.ok) return;
+    examples.push({
+      id: `${seat.room}.${notes.at(-1)?.branch ?? "main"}`,
+      title: notebook?.title ?? "",
+      notes: notes.length,
+      says: notes.at(-1)?.says ?? "",
+      script: await answer.text(),
+      edition: edition.own,
+      saved_s: Date.now() / 1000,
+    });
+  }
+  if (isOutdated()) return;
+  const stale = listExamples(seat.room).filter(({ id }) => !examples.some((each) => each.id === id));
+  if (examples.every(storeExample)) return stale.forEach(forgetExample);
+  lab.notify({ says: t("This browser can't store the example. To keep it, download its script."), about: "example" });
+}
+
+/**
+ * Create a view that stores the user's own example whenever its notes have changed, or its run has come to rest.
  * @param {() => Lab} getLab
  * @param {Seat} seat
  * @returns {View}
  */
-export function createExampleKeeper(getLab, { room, key }) {
-  /** @type {Lab["uiState"]["notebook"]} */
-  let kept;
+export function createExampleKeeper(getLab, seat) {
+  const isListed = listExamples(seat.room).length > 0;
+  /** @type {unknown[]} */
+  let kept = [];
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   let timer;
-
-  /**
-   * @param {string} title
-   * @param {number} notes
-   */
-  async function keep(title, notes) {
-    const { uiState, playhead, notify } = getLab();
-    const notebook = uiState.notebook;
-    if (!notebook?.title && !notebook?.notes.length) return void forgetExample({ room });
-    // A mark on a branch without the notes must not replace the example.
-    const latest = notes > 0 ? playhead.branch : notebook.notes.at(-1)?.branch ?? playhead.branch;
-    const answer = await fetch(downloadUrl({ room, key }, "script", { branch: latest })).catch(() => null);
-    const script = answer?.ok && await answer.text();
-    if (!script || notebook !== uiState.notebook) return;
-    const example = { room, key, title, notes, script, edition: uiState.edition.own, saved_s: Date.now() / 1000 };
-    if (storeExample(example)) return;
-    notify({ says: t("This browser can't store the example. To keep it, download its script."), about: "example" });
-  }
-
   return {
-    update({ exampleTitle, notes = [], lesson, hasLeftExample }) {
+    update({ lesson, branch, edge, playing, movedAt }) {
       const { notebook, isAuthor } = getLab().uiState;
-      if (notebook === kept || !isAuthor || lesson || hasLeftExample) return;
-      kept = notebook;
+      if (!notebook || lesson || !(isAuthor || isListed)) return;
+      const inputs = [notebook, branch, movedAt, playing || edge.position];
+      if (inputs.every((input, at) => input === kept[at])) return;
+      kept = inputs;
       clearTimeout(timer);
-      timer = setTimeout(() => keep(exampleTitle || notes[0]?.says || "", notes.length), SAVE_AFTER_MS);
+      timer = setTimeout(() => keepExamples(getLab(), seat, () => kept !== inputs), SAVE_AFTER_MS);
     },
   };
 }

@@ -86,7 +86,8 @@ import { speedAfter } from "./pacing.js";
  * @property {ViewModel["draft"]} [draft]
  * @property {ViewModel["givenAnswers"]} [givenAnswers]
  * @property {boolean} [isMarking]
- * @property {boolean} [isAuthor] whether the user has changed the title, the notes or the marks on this page
+ * @property {boolean} [isAuthor] whether the user has changed the title or the notes in this tab
+ * @property {string} [room] the room's ID
  * @property {boolean} [startsExample] whether the first note is to be shown when the notes arrive
  * @property {Goal[]} goals
  * @property {ViewModel["skipped"]} [skipped]

@@ -26,6 +26,11 @@ def press(page, name):
     page.get_by_role("button", name=name, exact=True).click()
 
 
+def wait_until_stored(page, *parts):
+    found = "(parts) => Object.values(localStorage).some((text) => parts.every((part) => text.includes(part)))"
+    page.wait_for_function(found, arg=list(parts))
+
+
 def read_both_notes(page):
     """Go through the example `NOTES` with the keyboard, from its beginning."""
     bar, note = page.locator(".note-bar"), page.locator(".figure-note")
@@ -44,7 +49,7 @@ def read_both_notes(page):
     expect(note).to_have_text("S2 refuses.")
 
 
-def test_an_example_is_written_and_found_again(new_context, server, watch):
+def test_an_example_is_written_and_found_again(new_context, server):
     page = new_context(1280, 800).new_page()
     lab = Lab(page).enter(server.url, REFUSAL)
     expect(page.locator(".decision-label").first).to_be_visible()
@@ -83,15 +88,20 @@ def test_an_example_is_written_and_found_again(new_context, server, watch):
     page.keyboard.type("谁 wins?")
     page.keyboard.press("Enter")
     expect(page).to_have_title("谁 wins? | Orbital Raft")
-    page.wait_for_function("() => Object.values(localStorage).some((text) => text.includes('谁 wins?'))")
+    lab.command("crash S1")
+    wait_until_stored(page, "谁 wins?", "crash S1")
+    # A note on another branch makes a second example, and leaves the first as it is.
+    page.keyboard.press("Home")
+    lab.command('crash S3; note "An aside."')
+    wait_until_stored(page, "An aside.")
     room, key = re.search("room=(.*)&key=(.*)", page.url).groups()
     lab.open(f"{server.url}/lab")
     assert page.request.delete(f"{server.url}/api/rooms/{room}?key={key}", headers={"Origin": server.url}).ok
     press(page, "Title and your examples")
-    page.get_by_role("button", name=re.compile("^谁 wins")).click()
+    examples = page.get_by_role("button", name=re.compile("^谁 wins"))
+    expect(examples).to_have_count(2)
+    examples.filter(has_text="compares").click()
     press(page, "Next note")
-    # The room has gone, so the example comes from its stored script.
-    assert "404" in watch.errors.pop()
     press(page, "No")
     expect(note).to_have_text(TEXT)
     expect(page.locator(".note-bar")).to_contain_text("You were right")
@@ -116,7 +126,13 @@ def test_an_example_is_read_from_a_link_an_embedded_figure_and_an_offline_page(n
     read_both_notes(lab.open_offline_page(tmp_path).page)
     read_both_notes(Lab(context.new_page()).open(link.replace("/lab#", "/embed#")).page)
 
+    # Neither a mark nor a reload gives away the outcome.
     reader = Lab(context.new_page()).open(link)
+    reader.server("S1").click(modifiers=["Shift"])
+    expect(reader.page.locator("[data-marked]")).to_have_count(1)
+    expect(reader.page.get_by_text("S2 refuses.")).to_have_count(0)
+    reader.page.reload()
+    expect(reader.page.locator(".note-bar")).to_contain_text("2 notes")
     read_both_notes(reader.page)
     reader.command("crash S1")
     expect(reader.headline).to_contain_text("S1")

@@ -12,7 +12,7 @@ import { mayAnnotate, viewModel } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { ask } from "../lab.js";
 import { mayAct, notifyUnavailable } from "./guards.js";
-import { showNote } from "./notes.js";
+import { becomeAuthor, showNote } from "./notes.js";
 import { hold, release } from "./playback.js";
 
 /** The pause in typing after which a note is saved. */
@@ -31,7 +31,8 @@ function write(lab, frame, change) {
   if (!mayAct(lab)) return false;
   if (!ask(lab, frame)) return notifyUnavailable(lab), false;
   const notebook = uiState.notebook ?? NO_NOTES;
-  Object.assign(uiState, { isAuthor: true, notebook: { ...notebook, ...change(notebook) } });
+  uiState.notebook = { ...notebook, ...change(notebook) };
+  if (frame.type !== "mark") becomeAuthor(lab);
   return true;
 }
 

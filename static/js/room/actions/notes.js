@@ -101,15 +101,22 @@ export function closeNote(lab) {
 }
 
 /**
- * Return whether a room that has just been opened starts at its beginning: an example that this tab has not shown yet.
+ * Remember that the user has written in this room, so that nothing is hidden from them, also after a reload.
+ * @param {Lab} lab
+ */
+export function becomeAuthor({ uiState }) {
+  if (!uiState.isAuthor) saveInTab(`author ${uiState.room}`, true);
+  uiState.isAuthor = true;
+}
+
+/**
+ * Return whether a room that has just been opened starts at its beginning, as an example does for its readers.
  * @param {Lab} lab
  * @param {Welcome} welcome
  */
 export function opensExample({ uiState, source }, { room, has_notes, lesson }) {
-  const isNew = !readFromTab(`seen ${room}`);
-  // An author who reloads the page continues at the end.
-  if (!lesson) saveInTab(`seen ${room}`, true);
-  return uiState.startsExample = isNew && has_notes && !lesson && !uiState.inAssignment && !source.begins;
+  Object.assign(uiState, { room, isAuthor: Boolean(readFromTab(`author ${room}`)) });
+  return uiState.startsExample = has_notes && !(uiState.isAuthor || lesson || uiState.inAssignment || source.begins);
 }
 
 /**
@@ -120,7 +127,10 @@ export function receiveNotes(lab, frame) {
   const { uiState } = lab;
   const starts = uiState.startsExample;
   Object.assign(uiState, { notebook: frame, startsExample: false });
-  if (!starts) return;
-  startExample(lab);
-  lab.speak(t("This example has {n:note|notes}. Page Down goes to the next one.", { n: shownNotes(lab).length }));
+  const shown = shownNotes(lab);
+  // After a reload on a branch of their own, the reader can still return.
+  const missing = uiState.noteReading ? null : frame.notes.findLast((note) => !shown.includes(note));
+  if (starts) startExample(lab);
+  if (missing) uiState.noteReading = { branch: missing.branch, id: "", position: 0, isQuestion: false };
+  if (starts) lab.speak(t("This example has {n:note|notes}. Page Down goes to the next one.", { n: shown.length }));
 }

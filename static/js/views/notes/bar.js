@@ -120,7 +120,9 @@ export function createNoteBar(parent, send, announce) {
       const [editedBefore, askedBefore] = drawn;
       drawn = inputs;
       setData(document.body, "marking", mayEdit && (draft || isMarking) ? "on" : null);
-      root.hidden = !(notes.length > 0 || hasLeftExample || (mayEdit && (draft || isMarking || marks.length > 0)));
+      const mayRead = !vm.inAssignment || mayEdit;
+      root.hidden =
+        !((mayRead && (notes.length > 0 || hasLeftExample)) || (mayEdit && (draft || isMarking || marks.length > 0)));
       setData(document.body, "example", root.hidden ? null : "shown");
       render(draft ? drawEditor(draft, vm, send) : drawBar(vm, send), root);
       if (asked && asked !== askedBefore) announce(asked);

@@ -80,7 +80,7 @@ function drawQuestion({ question, answers, right, says }, saved, change) {
  * @param {ViewModel} vm
  * @param {Send} send
  */
-export function drawEditor(draft, { notes }, send) {
+export function drawEditor(draft, { notes, lesson, inAssignment }, send) {
   /** @type {Change} */
   const change = (fields) => send({ type: "change_note", change: fields });
   /** @param {Event} event */
@@ -97,6 +97,8 @@ export function drawEditor(draft, { notes }, send) {
   }
   const onKey = (/** @type {KeyboardEvent} */ event) => event.key === "Escape" && !event.isComposing && finish(event);
   const hasQuestion = draft.answers.length > 0;
+  // A class would get the answer together with the question, and a lecture has its own polls.
+  const mayAsk = !hasQuestion && !lesson && !inAssignment;
   return keyed(
     draft.id,
     html`
@@ -109,7 +111,7 @@ export function drawEditor(draft, { notes }, send) {
         <div class="note-row">
           ${drawMarks(draft.targets, send)}
           <span class="muted note-hint">${t("Press entries, servers, messages or the client to mark them.")}</span>
-          ${!hasQuestion && button(t("Add a question"), addQuestion, { look: "sm", icon: "plus" })}
+          ${mayAsk && button(t("Add a question"), addQuestion, { look: "sm", icon: "plus" })}
           ${button(tc("note", "Delete"), () => send({ type: "delete_note" }), { look: "sm ghost" })}
         </div>
       </form>

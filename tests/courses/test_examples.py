@@ -5,6 +5,7 @@ import json
 import pytest
 
 from tests.app.classmates import act, course_path, person, presenter, student, vote
+from tests.app.teaching.lectures.test_lecture_review import notes_in, script_of
 from tests.courses.term import Term, move, seat_in
 
 pytestmark = pytest.mark.slow
@@ -58,6 +59,7 @@ def test_a_lecture_without_a_course_grades_its_example_also_after_it_has_moved(t
     lead.until("goals", lambda frame: frame["step"] == 1)
     owner.ask("POST", f"{owner.path}/end", {})
     owner.ask("POST", path, example("B"), 410)
+    assert notes_in(script_of(owner, 0, round_=1)) == notes_in(example("A")["script"])
 
     term.admin.ask("POST", f"{term.path}/moves", {"kind": "lecture", "target": lecture["running"]}, 201)
     term.tick()

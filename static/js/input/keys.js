@@ -230,6 +230,8 @@ function handle(lab, event) {
   }
   if (!shortcutsEnabled()) return handleFocused(lab, event);
   if (event.ctrlKey || event.metaKey) return false;
+  // Text that misses the fields of an open note must not act on the cluster.
+  if (lab.uiState.draft && event.key.length === 1 && nameOf(event) !== "Shift+X") return false;
   if (event.altKey) {
     const comparing = lab.uiState.view === "spacetime" && lab.uiState.compared.includes(lab.playhead.branch);
     const tab = event.key === "1" && comparing ? "compare" : TABS[Number(event.key) - 1];

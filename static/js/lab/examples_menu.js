@@ -85,8 +85,8 @@ function showExamples(title, send) {
 export function createExamplesMenu(top, send) {
   let title = "";
   const hasExamples = listExamples().length > 0;
-  const label = t("Title and your examples");
-  const node = mount(button(html`<span>${t("Your examples")}</span>${icon("chevd")}`, () => showExamples(title, send), {
+  const label = t("Title and examples");
+  const node = mount(button(html`<span>${label}</span>${icon("chevd")}`, () => showExamples(title, send), {
     look: "sm ghost examples-button",
     title: label,
     "aria-label": label,

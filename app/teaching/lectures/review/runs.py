@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import Final
@@ -91,25 +91,34 @@ async def _write_script(room: Room, branch: Branch, presented: Sequence[int], tu
     last_action, last_note = records[-1].position if records else 0, max((at for at, _ in notes), default=0)
     end = min(branch.last_position, max(last_action + MAX_IDLE_STEPS, last_note))
     notebook = Notebook(_shorten(room.title, MAX_TITLE))
-    for position, note in [*notes[: MAX_NOTES - 1], (end, _plain_note(room.words(ReviewTexts.run_ends())))]:
+    if not notes or end > last_note:
+        notes = [*notes[: MAX_NOTES - 1], (end, _plain_note(room.words(ReviewTexts.run_ends())))]
+    for position, note in notes[:MAX_NOTES]:
         notebook = notebook.with_note(branch, position, note)
     steps = Lineage(timeline, replace(branch, last_position=end))
     parts = script_parts(timeline.scenario, steps, records, steps[-1].time_us if end else 0, notebook)
     return await join_in_slices(parts, room.give_way)
 
 
-def _tell_step(progress: Progress, at: int) -> Iterator[NoteAt]:
-    """Yield the notes for a finished step: its question, and then its figure or its conclusion."""
+def _tell_step(progress: Progress, at: int) -> list[NoteAt]:
+    """Return the notes for a finished step: its question, and then its figure or its conclusion."""
     step, began = progress.scenario.steps[at], progress.began
-    if step.question is not None and (asked := progress.asked(step.question.id)) is not None:
-        yield max(asked.position, progress.start_of(at)), _question_note(progress, step.question)
-    figure, says = progress.figures.get(at), plain_html(step.reveal) or step.text or step.title
+    is_example, figure = progress.scenario.run is not None, progress.figures.get(at)
+    says = plain_html(step.reveal) or step.text or step.title
     if figure is None:
-        yield max(progress.start_of(at), *began[at : at + 2]), _plain_note(says)
+        notes = [(max(progress.start_of(at), *began[at : at + 2]), _plain_note(says))]
     elif figure.notes:
-        yield from ((figure.position, _plain_note(note.says, note.targets)) for note in figure.notes)
+        notes = [(figure.position, _plain_note(note.says, note.targets)) for note in figure.notes]
     else:
-        yield figure.position, _plain_note(says, figure.focus)
+        notes = [(figure.position, _plain_note("" if is_example and figure.focus else says, figure.focus))]
+    if step.question is not None and (asked := progress.asked(step.question.id)) is not None:
+        question, (position, first) = _question_note(progress, step.question), notes[0]
+        if is_example and question.question:
+            # The author wrote the question and its outcome as one note.
+            notes[0] = position, replace(question, says=first.says if figure else "", targets=first.targets)
+        else:
+            notes.insert(0, (max(asked.position, progress.start_of(at)), question))
+    return notes
 
 
 def _question_note(progress: Progress, question: Question) -> RunNote:

@@ -37,7 +37,7 @@ export function showNote(lab, id, isQuestion = false) {
 }
 
 /**
- * Play to the next stop of the notes, or jump to the previous one. Return whether there is one.
+ * Play to the next note or question, or jump to the previous note. Return whether there is one.
  * @param {Lab} lab
  * @param {1|-1} by
  */
@@ -49,11 +49,11 @@ export function goToNote(lab, by) {
   const notes = shownNotes(lab);
   const [stops, shown] = [stopsOf(notes), stopAt(notes, uiState.noteReading, target)];
   const at = stops.findIndex(({ note, isQuestion }) => note === shown?.note && isQuestion === shown.isQuestion);
-  const stop = at >= 0
-    ? stops[at + by]
-    : by > 0
-    ? stops.find(({ position, isQuestion }) => position > target || (position === target && isQuestion))
-    : stops.findLast(({ position }) => position < target);
+  const isAhead = (/** @type {NoteStop} */ { position, isQuestion }) =>
+    position > target || (position === target && isQuestion);
+  const next = at >= 0 ? at + 1 : stops.findIndex(isAhead);
+  const passed = at >= 0 ? stops.slice(0, at) : stops.filter(({ position }) => position < target);
+  const stop = by > 0 ? stops[next] : passed.findLast(({ isQuestion }) => !isQuestion);
   if (!stop) return false;
   remember(lab, stop);
   const instants = store.stepsOf(branch).flatMap(({ action, stop, position, time_us }, at, steps) =>

@@ -4,10 +4,11 @@
 /** @import { Send, ViewModel } from "../../types/view.js" */
 
 import { NOTE_LIMITS } from "../../generated/frames.js";
-import { button, iconButton } from "../../page/buttons.js";
+import { button } from "../../page/buttons.js";
 import { html, icon, keyed, live } from "../../page/html.js";
-import { describeTarget } from "../../raft/notes.js";
+import { describeTarget, questionProblem } from "../../raft/notes.js";
 import { t, tc } from "../../words/translate.js";
+import { tellAction } from "../headline/news.js";
 
 /** @typedef {(change: Partial<SentNote>) => void} Change */
 
@@ -37,12 +38,27 @@ const field = (label, value, limit, take) =>
   `;
 
 /**
+ * Say at which moment a note's question is asked. The room decides that once the question is complete.
+ * @param {SentNote} draft
+ * @param {ViewModel} vm
+ */
+function describeMoment({ id, position }, vm) {
+  const saved = vm.notes?.find((note) => note.id === id);
+  if (!saved?.question) return t("Ask about what this note shows. The question comes before it happens.");
+  if (saved.asked_at === position) return t("It's asked at this moment, before the note is shown.");
+  const step = vm.steps.find((each) => each.position === saved.asked_at);
+  return step?.action
+    ? t("It's asked before the outcome, just after this: {action}", { action: tellAction(step, vm) })
+    : t("It's asked {n:event|events} earlier, and the note then shows the outcome.", { n: position - saved.asked_at });
+}
+
+/**
  * Draw a question's fields. There is always an empty answer to fill in, up to the limit.
  * @param {SentNote} draft
- * @param {SentNote|undefined} saved
+ * @param {string} when
  * @param {Change} change
  */
-function drawQuestion({ question, answers, right, says }, saved, change) {
+function drawQuestion({ question, answers, right }, when, change) {
   const hasSpare = answers.length >= NOTE_LIMITS.answers || answers.some((answer) => !answer);
   const shown = hasSpare ? answers : [...answers, ""];
   const drawAnswer = (/** @type {string} */ answer, /** @type {number} */ at) =>
@@ -60,15 +76,9 @@ function drawQuestion({ question, answers, right, says }, saved, change) {
         })}
       </span>
     `;
-  const when = saved?.question && says.trim() && saved.asked_at < saved.position
-    ? t("It's asked {n:event|events} earlier, and the note then shows the outcome.", {
-      n: saved.position - saved.asked_at,
-    })
-    : t("It's asked before the note is shown.");
   return html`
     <div class="note-row">
       ${field(tc("note", "Question"), question, NOTE_LIMITS.text, (text) => change({ question: text }))}
-      ${iconButton("cross", t("Remove the question"), () => change({ question: "", answers: [], right: null }))}
     </div>
     <div class="note-row">${shown.map(drawAnswer)}</div>
     <p class="muted">${when}${" "}${right === null && t("No answer is marked as right, so it's a poll.")}</p>
@@ -80,7 +90,7 @@ function drawQuestion({ question, answers, right, says }, saved, change) {
  * @param {ViewModel} vm
  * @param {Send} send
  */
-export function drawEditor(draft, { notes, lesson, inAssignment }, send) {
+export function drawEditor(draft, vm, send) {
   /** @type {Change} */
   const change = (fields) => send({ type: "change_note", change: fields });
   /** @param {Event} event */
@@ -95,10 +105,21 @@ export function drawEditor(draft, { notes, lesson, inAssignment }, send) {
     change({ answers: ["", ""] });
     requestAnimationFrame(() => form?.querySelectorAll("input")[1]?.focus());
   }
-  const onKey = (/** @type {KeyboardEvent} */ event) => event.key === "Escape" && !event.isComposing && finish(event);
+  const removeQuestion = () => change({ question: "", answers: [], right: null });
+  /** @param {KeyboardEvent & {currentTarget: HTMLElement}} event */
+  function onKey(event) {
+    if (event.isComposing) return;
+    if (event.key === "Escape") return finish(event);
+    if (event.key !== "Enter" || !(event.target instanceof HTMLInputElement) || !questionProblem(draft)) return;
+    // Until the question is complete, Enter goes to the next field.
+    const fields = [...event.currentTarget.querySelectorAll("input")];
+    const next = fields[fields.indexOf(event.target) + 1];
+    if (next) event.preventDefault();
+    next?.focus();
+  }
   const hasQuestion = draft.answers.length > 0;
   // A class would get the answer together with the question, and a lecture has its own polls.
-  const mayAsk = !hasQuestion && !lesson && !inAssignment;
+  const mayAsk = !hasQuestion && !vm.lesson && !vm.inAssignment;
   return keyed(
     draft.id,
     html`
@@ -107,11 +128,12 @@ export function drawEditor(draft, { notes, lesson, inAssignment }, send) {
           ${field(t("What should the reader notice?"), draft.says, NOTE_LIMITS.text, (says) => change({ says }))}
           ${button(tc("note", "Done"), null, { look: "primary", type: "submit" })}
         </div>
-        ${hasQuestion && drawQuestion(draft, notes?.find(({ id }) => id === draft.id), change)}
+        ${hasQuestion && drawQuestion(draft, describeMoment(draft, vm), change)}
         <div class="note-row">
           ${drawMarks(draft.targets, send)}
           <span class="muted note-hint">${t("Press entries, servers, messages or the client to mark them.")}</span>
           ${mayAsk && button(t("Add a question"), addQuestion, { look: "sm", icon: "plus" })}
+          ${hasQuestion && button(t("Remove the question"), removeQuestion, { look: "sm ghost" })}
           ${button(tc("note", "Delete"), () => send({ type: "delete_note" }), { look: "sm ghost" })}
         </div>
       </form>

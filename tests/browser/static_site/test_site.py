@@ -197,6 +197,28 @@ def test_given_logs_get_their_run(page, host):
 
 
 @pytest.mark.timeout(1_800)
+def test_an_example_is_changed_downloaded_and_opened_again(page, host):
+    page.goto(f"{host.url}/index.html")
+    page.get_by_role("link", name="Teach with your own examples").click()
+    expect(page.locator(".figure-note")).to_contain_text("S5 has the longest log")
+    page.keyboard.press("Shift+N")
+    page.get_by_label("What should the reader notice?").fill("My own note.")
+    page.keyboard.press("Enter")
+    page.get_by_role("button", name="Title and examples").click()
+    page.get_by_label("This run's title").fill("谁 wins?")
+    page.keyboard.press("Enter")
+    page.get_by_role("button", name="Save or share").click()
+    with page.expect_download() as coming:
+        page.get_by_role("menuitem", name=re.compile("^Script")).click()
+    assert coming.value.suggested_filename == "谁-wins.raft"
+    page.wait_for_function("() => Object.values(localStorage).some((text) => text.includes('谁 wins?'))")
+    Lab(page).open(f"{host.url}/lab.html")
+    page.get_by_role("button", name="Title and examples").click()
+    page.get_by_role("button", name=re.compile("^谁 wins")).click()
+    page.get_by_role("button", name="Next note").click()
+    expect(page.locator(".figure-note")).to_have_text("My own note.")
+
+
 def test_every_menu_item_and_kind_of_control_works(page, host, watch):
     resident = page.context.pages[0]
 

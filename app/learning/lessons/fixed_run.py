@@ -9,16 +9,19 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from app.learning.lessons.error import LessonError, ScriptError, shown
-from app.learning.lessons.front_matter import FrontMatter
 from raft_core.script import parse_directive
 from raft_core.session import Session
 from raft_core.sim.intervention import Intervention
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 from raft_core.units import format_duration, parse_duration
+
+if TYPE_CHECKING:
+    # An autograder has only the standard library, and so no YAML.
+    from app.learning.lessons.front_matter import FrontMatter
 
 SETTLE: Final = "settle 1"
 """The directive of each event of a `settle`."""

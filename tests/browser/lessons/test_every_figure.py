@@ -74,6 +74,10 @@ def test_every_note_points_at_something_visible_at_every_size(new_context, serve
     assert not faults, "\n".join(faults)
 
 
+REDRAWN = """{
+  const isLost = () => document.querySelector('.figure-note[data-lost]');
+  for (let left = 100; left > 0 && !isLost(); left--) await new Promise((resolve) => setTimeout(resolve, 10));
+}"""
 PLANTED = {
     "lacks its target": """{
       document.querySelector('.mx-removed').style.display = 'none';
@@ -110,6 +114,6 @@ def test_the_check_finds_a_missing_cut_off_or_covered_target_and_a_line_across_t
     assert figure_faults(page, 1) == []
     for fault, plant in reversed(PLANTED.items()):
         # Only a missing target needs the notes to be drawn again, which would repair the other faults.
-        wait = "await new Promise((resolve) => setTimeout(resolve));" * (fault == "lacks its target")
+        wait = REDRAWN * (fault == "lacks its target")
         found = page.evaluate(f"async () => {{ {plant}; {wait} return {FAULTS}(); }}")
         assert any(fault in each for each in found), found

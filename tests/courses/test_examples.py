@@ -41,6 +41,24 @@ def test_examples_keep_their_order_and_are_replaced_until_they_are_presented(ter
     term.owner.ask("POST", f"{running}/end", {})
 
 
+def test_an_edited_example_is_replaced_only_if_its_edits_are_discarded(term):
+    path = f"{term.path}/assignments/{term.assign('lecture', options={})['id']}/examples"
+
+    def add_and_edit(**more):
+        added = term.owner.ask("POST", path, example("A", **more), 201)
+        assert term.owner.ask("GET", "/api/lectures")[0]["edited"] == []
+        material = f"{term.path}/material/{added['material']}"
+        stored = term.owner.ask("GET", material)
+        content = {**stored["content"], "summary": "Edited"}
+        term.owner.ask("PUT", material, {"base": stored["version"], "version": "edited", "content": content})
+        assert term.owner.ask("GET", "/api/lectures")[0]["edited"] == ["A"]
+        return added
+
+    first, second = add_and_edit(), add_and_edit(replaces=True)
+    assert first != second
+    assert add_and_edit(replaces=True, discards_edits=True) == second
+
+
 def test_a_lecture_without_a_course_grades_its_example_also_after_it_has_moved(term):
     owner = presenter(term.served, None, None)
     (lecture,) = owner.ask("GET", "/api/lectures")

@@ -3,7 +3,7 @@
 /** @import { Offered } from "../../static/js/teaching/lectures/scenarios.js" */
 
 import assert from "node:assert/strict";
-import { nextOf, offerOf, placeOf, valueOf } from "../../static/js/teaching/lectures/scenarios.js";
+import { nextOf, nextPlanned, offerOf, placeOf, valueOf } from "../../static/js/teaching/lectures/scenarios.js";
 
 /**
  * @param {string} id
@@ -47,4 +47,12 @@ Deno.test("a class moves along the core path", () => {
   const scenarios = ["one", "two", "three"].map((id) => ({ ...LESSONS[0].scenarios[0], id, core: id !== "two" }));
   const lessons = [{ ...LESSONS[0], scenarios }];
   assert.deepEqual(nextOf(lessons, { lesson: "a", scenario: "one" }), { lesson: "a", scenario: "three" });
+});
+
+Deno.test("a plan skips what the class has seen, and returns to what it has not", () => {
+  const plan = ["a", "b", "c"];
+  assert.equal(nextPlanned(plan, "", []), "a");
+  assert.equal(nextPlanned(plan, "b", ["b"]), "c");
+  assert.equal(nextPlanned(plan, "c", ["b", "c"]), "a");
+  assert.equal(nextPlanned(plan, "a", plan), "");
 });

@@ -141,11 +141,13 @@ class Recording(TypedDict):
 class NewExample(RecordedRun):
     """A run to add to a lecture. It `replaces` the one with the same title, unless that has been presented.
 
-    `title` is used if the run has none of its own.
+    It replaces one that was changed in the lesson editor only if it also `discards_edits`. `title` is used if the run
+    has none of its own.
     """
 
     title: str = Field("", max_length=100)
     replaces: bool = False
+    discards_edits: bool = False
 
 
 class AddedExample(TypedDict):
@@ -159,7 +161,8 @@ class AddedExample(TypedDict):
 class OpenLecture(TypedDict):
     """A lecture that takes examples. `running` is its ID once it has started.
 
-    `replaceable` has the titles of its examples that haven't been presented.
+    `replaceable` has the titles of its examples that haven't been presented, and `edited` those among them that were
+    changed in the lesson editor. `presented` has the scenarios that its class has seen, each as "lesson/scenario".
     """
 
     course: str
@@ -169,6 +172,8 @@ class OpenLecture(TypedDict):
     running: str | None
     starts: int | None
     replaceable: list[str]
+    edited: list[str]
+    presented: list[str]
 
 
 class OfferedProblem(TypedDict):

@@ -55,7 +55,7 @@ from app.lab.live.challenges import goal_verdict, near_miss_frame
 from app.lab.live.counterexample_search import CounterexampleSearch, plan_for
 from app.lab.live.diagnosis import diagnosis_frame
 from app.lab.live.directives import count_steps, run_directive
-from app.lab.live.fixed_runs import return_to_run, stop_at
+from app.lab.live.fixed_runs import play_to
 from app.lab.live.lesson_actions import (
     act_of,
     end_of_test,
@@ -82,7 +82,6 @@ from app.learning.explain.why import explain, list_chain
 from app.learning.lessons.acts import is_no_op
 from app.learning.lessons.designing import WHO
 from app.learning.lessons.lab_moves import LAB_MOVES
-from app.learning.lessons.marks import LEARNER
 from raft_core.script import ScriptError, parse_directive
 from raft_core.script.directive import Action, Query, Watch
 from raft_core.script.notes import Annotation
@@ -346,11 +345,7 @@ async def act(room: Room, viewer: Viewer, frame: Act) -> ServerFrame:
 
 async def _play_fixed_run(room: Room, viewer: Viewer, frame: Act, end: int) -> ServerFrame:
     _check_rate(room, viewer)
-    room.check_steps()
-    room.clock.pause()
-    async with room.writing():
-        return_to_run(room, room.guide, end)
-    room.clock.play_until(stop_at(end, LEARNER))
+    await play_to(room, end)
     return Accepted(request=frame.request, branch=room.branch.id, position=room.branch.last_position)
 
 

@@ -8,6 +8,7 @@ from app.lab.live import branching
 from app.lab.live.guide import Guide
 from app.lab.live.playback_clock import StopPoint
 from app.lab.live.room import Room
+from app.learning.lessons.marks import LEARNER
 
 
 def stop_at(position: int, who: str) -> StopPoint:
@@ -15,7 +16,24 @@ def stop_at(position: int, who: str) -> StopPoint:
     return StopPoint(lambda view: view.world.position >= position, repeats_as=who)
 
 
-def return_to_run(room: Room, guide: Guide | None, end: int) -> None:
+async def play_to(room: Room, end: int) -> None:
+    """Start to play the fixed run up to the end of an action. Raises RequestError."""
+    room.check_steps()
+    room.clock.pause()
+    async with room.writing():
+        _return_to_run(room, room.guide, end)
+    room.clock.play_until(stop_at(end, LEARNER))
+
+
+async def play_outcome(room: Room, step: int) -> None:
+    """Play a step whose question has just been answered, if its only action has yet to begin."""
+    if room.guide is not None and room.guide.progress(room.branch).step == step and room.clock.moment is None:
+        acts = room.guide.scenario.steps[step].acts
+        if len(acts) == 1 and acts[0].to is not None:
+            await play_to(room, acts[0].to)
+
+
+def _return_to_run(room: Room, guide: Guide | None, end: int) -> None:
     """Activate a branch from which the fixed run leads to the end of an action. The caller must hold the write lock.
 
     If the active branch has left the run or passed that end, the new one begins no later than the action does.

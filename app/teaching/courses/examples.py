@@ -23,6 +23,8 @@ def open_lectures(courses: Courses, course: Course) -> Iterator[OpenLecture]:
     for assignment in course.assignments.values():
         if (state := _state(courses, course, assignment)) != "closed":
             session = courses.lecture.session(assignment) if state == "open" else None
+            rounds = session.state.rounds if session is not None else []
+            waiting = _not_presented(courses, course, assignment, material)
             yield {
                 "course": course.id,
                 "course_title": "" if course.is_implicit else course.title,
@@ -30,7 +32,9 @@ def open_lectures(courses: Courses, course: Course) -> Iterator[OpenLecture]:
                 "title": assignment.title,
                 "running": session.state.id if session is not None else None,
                 "starts": session.state.opened if session is not None else assignment.options.get("starts"),
-                "replaceable": [each.title for each in _not_presented(courses, course, assignment, material)],
+                "replaceable": [each.title for each in waiting],
+                "edited": [title for title, last in {each.title: each for each in waiting}.items() if _is_edited(last)],
+                "presented": [f"{each.lesson}/{each.scenario}" for each in rounds if each.lesson],
             }
 
 
@@ -42,6 +46,7 @@ async def add_example(
     build: Callable[[str], Awaitable[Document]],
     *,
     replaces: bool,
+    discards_edits: bool,
     by: str,
 ) -> AddedExample:
     """Plan a draft after a lecture's other scenarios, or in place of the one with its title. Raises RequestError.
@@ -54,16 +59,22 @@ async def add_example(
         raise RequestError("class_over", DraftErrors.lecture_is_over(), where="assignment", status=410)
     earlier = _not_presented(courses, course, assignment, store.all(course.id)) if replaces else []
     old = next((each for each in reversed(earlier) if each.title == draft.title), None)
+    if old is not None and _is_edited(old) and not discards_edits:
+        old = None
     if old is None and len(assignment.options.get("next_scenarios", ())) >= MAX_NEXT_SCENARIOS:
         raise RequestError("lecture_full", DraftErrors.lecture_is_full(MAX_NEXT_SCENARIOS), status=409)
+
+    async def publish(target: Material) -> Material:
+        revision = await build(target.lesson_id)
+        saved = await store.save(course, target, revision["revision"], draft, courses.now(), by=by)
+        return await store.publish(course, saved, revision)
+
     if old is not None:
-        revision = await build(old.lesson_id)
-        material = await store.save(course, old, revision["revision"], draft, courses.now(), by=by)
-        await store.publish(course, material, revision)
+        material = await publish(old)
     else:
         material = await store.add(course, draft, courses.now(), by=by)
         try:
-            await store.publish(course, material, await build(material.lesson_id))
+            await publish(material)
             await _plan(courses, course, identity, material, by)
         except RequestError:
             await store.delete(course, material.id)
@@ -82,6 +93,11 @@ async def _plan(courses: Courses, course: Course, identity: str, material: Mater
 def _state(courses: Courses, course: Course, assignment: Assignment) -> str:
     """Return a lecture's state. Any other assignment counts as closed."""
     return courses.lecture.state(course, assignment, None, courses.now()) if assignment.kind == "lecture" else "closed"
+
+
+def _is_edited(material: Material) -> bool:
+    """Return whether the editor has saved material. Until then, an example's version is the ID of its revision."""
+    return material.version != material.revision
 
 
 def _place(material: Material) -> str:

@@ -75,14 +75,15 @@ def _convert(outcome: Outcome, label: str, fallback: str, start: int = 0, start_
     notes = notes or [PlacedNote("", branch.id, branch.last_position, RunNote("", notebook.marks))]
     if notes[-1].position > MAX_EVENTS:
         raise ValueError(DraftErrors.run_too_long())
-    events, steps = timeline.steps(branch), []
-    for placed in notes:
+    events, steps, is_whole = timeline.steps(branch), [], start == 0
+    for number, placed in enumerate(notes, 1):
         stretch = events[start : placed.position]
         run = "\n".join(_lines(stretch, start_us))
         if len(run) > MAX_RUN_LENGTH:
             raise ValueError(DraftErrors.run_too_long())
         button = DraftButton(label=label, script="", wait_ms=0, run=run)
-        steps.append(_step(title, button, placed.note, asked_at(timeline, branch, placed, start) - start))
+        heading = f"{title} ({number}/{len(notes)})" if title and len(notes) > 1 and is_whole else title
+        steps.append(_step(heading, button, placed.note, asked_at(timeline, branch, placed, start) - start))
         start, start_us = placed.position, stretch[-1].time_us if stretch else start_us
     return Draft(title=title, summary="", setup=_setup_of(outcome), steps=steps)
 

@@ -11,6 +11,7 @@ from app.common.errors import RequestError
 from app.common.texts import Errors, Legal
 from app.common.wire.browser import Answer
 from app.lab.live.commands import answer
+from app.lab.live.fixed_runs import play_outcome
 from app.lab.live.room import Room
 from app.learning.lessons import Question
 from app.teaching.lectures.designs import most_popular
@@ -80,6 +81,7 @@ async def show_outcome(session: LectureSession, question: str) -> None:
         await answer(room, Answer(type="answer", request=0, question=question, choice=design))
         await session.log.write(PollRevealed(question=question, revealed=bool(poll.votes)))
     session.subscribers.mark_all_changed()
+    await play_outcome(room, held.step)
 
 
 def _held_question(room: Room, question: str) -> Question | None:

@@ -119,11 +119,13 @@
 /**
  * A run to add to a lecture. It `replaces` the one with the same title, unless that has been presented.
  *
- * `title` is used if the run has none of its own.
+ * It replaces one that was changed in the lesson editor only if it also `discards_edits`. `title` is used if the run
+ * has none of its own.
  * @typedef {object} NewExample
  * @property {string} script
  * @property {string} [title]
  * @property {boolean} [replaces]
+ * @property {boolean} [discards_edits]
  */
 
 /**
@@ -137,7 +139,8 @@
 /**
  * A lecture that takes examples. `running` is its ID once it has started.
  *
- * `replaceable` has the titles of its examples that haven't been presented.
+ * `replaceable` has the titles of its examples that haven't been presented, and `edited` those among them that were
+ * changed in the lesson editor. `presented` has the scenarios that its class has seen, each as "lesson/scenario".
  * @typedef {object} OpenLecture
  * @property {string} course
  * @property {string} course_title
@@ -146,6 +149,8 @@
  * @property {string|null} running
  * @property {number|null} starts
  * @property {string[]} replaceable
+ * @property {string[]} edited
+ * @property {string[]} presented
  */
 
 /**

@@ -6,6 +6,13 @@
 let latest = new Set();
 
 /**
+ * Return whether a lesson's run is fixed, as that of an example is.
+ * @param {UiState["lesson"]} lesson
+ */
+export const hasFixedRun = (lesson) =>
+  Boolean(/** @type {{steps: {ends?: number[]}[]}|undefined} */ (lesson?.scenario)?.steps.some(({ ends }) => ends));
+
+/**
  * Return the actions that have ended on the branch, with their first and last positions, and the next one.
  * @param {UiState} uiState
  * @param {number} edge the branch's last position

@@ -252,10 +252,10 @@ export function openQuestion({ questions }, branch) {
  * @param {UiState} uiState
  * @param {Question} question
  */
-export function isAheadOfWhatIf({ inAssignment, unexpected, lesson, needs }, { stage, branch }) {
+export function isAheadOfWhatIf({ inAssignment, unexpected, leftAt, lesson, needs }, { stage, branch }) {
   const steps = /** @type {{steps: {id: string}[]}|undefined} */ (lesson?.scenario)?.steps ?? [];
   const isAhead = branch === null && steps.findIndex(({ id }) => id === needs?.step) < stage;
-  return isAhead && Boolean(inAssignment?.hasSlide && unexpected?.length);
+  return isAhead && Boolean(inAssignment?.hasSlide && (unexpected?.length || leftAt));
 }
 
 /**
@@ -362,6 +362,7 @@ export function viewModel(store, playhead, uiState, at_ms) {
     figure,
     cause,
     unexpected: uiState.unexpected,
+    leftAt: uiState.leftAt,
     isComplete: uiState.isComplete,
     live: playhead.live,
     held: open !== null && !uiState.recorded,

@@ -202,6 +202,7 @@
  * @property {number} [actedAt] the position of the last lesson action
  * @property {number[]} [began] the start position of each lesson step on this branch
  * @property {boolean} [isComplete] whether a branch or an earlier run has completed the last step of the scenario
+ * @property {number} [leftAt] the position at which this branch has left the lesson's fixed run
  * @property {string[]} [unexpected] the interventions on this branch that the lesson did not ask for
  * @property {boolean} live
  * @property {boolean} held an open question blocks playback

@@ -215,7 +215,8 @@ def examples_router(context: Context) -> APIRouter:
             async def build(lesson: str) -> Document:
                 return await runner.run(course, partial(jobs.build, draft, lesson, False))
 
-            added = await add_example(courses, course, assignment, draft, build, replaces=body.replaces, by=staff.name)
+            options = {"replaces": body.replaces, "discards_edits": body.discards_edits}
+            added = await add_example(courses, course, assignment, draft, build, by=staff.name, **options)
         return respond(added, 201)
 
     return router

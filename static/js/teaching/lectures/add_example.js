@@ -78,12 +78,14 @@ export async function addToLecture(lab) {
   ]);
   if (document.querySelector(".movec")) return;
   const ownTitle = lab.uiState.notebook?.title ?? "";
-  const state = { lecture: lectures[0]?.assignment ?? NEW, title: ownTitle, key: "", replaces: true };
+  const state = { lecture: lectures[0]?.assignment ?? NEW, title: ownTitle, key: "", replaces: true, discards: false };
   /** @type {{lecture: OpenLecture, example: AddedExample}|null} */
   let added = null;
   const chosen = () => lectures.find(({ assignment }) => assignment === state.lecture);
   const needsKey = () => !known && !chosen();
-  const hasTwin = () => chosen()?.replaceable.includes(state.title.trim().replaceAll(/\s+/g, " ")) ?? false;
+  const title = () => state.title.trim().replaceAll(/\s+/g, " ");
+  const hasTwin = () => chosen()?.replaceable.includes(title()) ?? false;
+  const isTwinEdited = () => chosen()?.edited.includes(title()) ?? false;
 
   async function add() {
     if (needsKey()) {
@@ -98,9 +100,13 @@ export async function addToLecture(lab) {
     // After a refusal, the next attempt must not create another lecture.
     if (!chosen()) lectures.unshift(lecture);
     state.lecture = lecture.assignment;
-    const body = { script, title: state.title, replaces: hasTwin() && state.replaces };
+    const replaces = isTwinEdited() ? state.discards : hasTwin() && state.replaces;
+    const body = { script, title: state.title, replaces, discards_edits: isTwinEdited() && state.discards };
     added = { lecture, example: await ask("POST", `${pathOf(lecture)}/examples`, body) };
     writeText(LAST_CHOSEN, lecture.assignment);
+    const { role, lesson, recorded } = lab.uiState;
+    const isOwnSandbox = role === "control" && !lesson && !recorded && !presented;
+    if (!ownTitle && isOwnSandbox) lab.send({ type: "rename_run", title: title() });
   }
 
   function choices() {
@@ -108,6 +114,9 @@ export async function addToLecture(lab) {
       assignment,
       clauses([title, course_title, running ? t("running") : t("planned")]),
     ]);
+    const replace = isTwinEdited()
+      ? t("Replace the earlier example with this title, and discard its changes from the lesson editor")
+      : t("Replace the earlier example with this title");
     const required = { required: true, autofocus: true };
     return [
       html`<h2>${t("Add to a lecture")}</h2>`,
@@ -115,8 +124,7 @@ export async function addToLecture(lab) {
       !ownTitle && dialogField(t("Title"), state, "title", { maxlength: 100, ...required }),
       dialogField(t("Lecture"), state, "lecture", { choices: [...entries, [NEW, t("A new lecture")]] }),
       needsKey() && dialogField(t("Instructor key"), state, "key", { type: "password", hint: KEY_HINT, ...required }),
-      hasTwin() &&
-      checkbox(t("Replace the earlier example with this title"), state, "replaces", { fieldClass: "move-c" }),
+      hasTwin() && checkbox(replace, state, isTwinEdited() ? "discards" : "replaces", { fieldClass: "move-c" }),
     ];
   }
 

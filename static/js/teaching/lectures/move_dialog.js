@@ -2,6 +2,7 @@
 
 /** @import { LectureDocument } from "../../generated/lecture_frames.js" */
 /** @import { AssignmentDocument } from "../../generated/assignments.js" */
+/** @import { OpenLecture } from "../../generated/material.js" */
 /** @import { Offered } from "./scenarios.js" */
 
 import { html } from "../../page/html.js";
@@ -100,15 +101,16 @@ function describeScenario(lesson, minutes, goals, questions) {
  * @param {LectureDocument} known
  * @param {Offered[]} lessons
  * @param {AssignmentDocument[]} assignments of its course
+ * @param {string[]} seen the scenarios that the class has seen
  */
-function createFields(id, known, lessons, assignments) {
+function createFields(id, known, lessons, assignments, seen) {
   const { lesson, scenario } = known.lesson;
   const now = lesson && scenario ? valueOf({ lesson, scenario }) : "";
   const planned = plannedIn(assignments.find(({ target }) => target === id)?.options ?? {})
     .filter((value) => offerOf(lessons, value));
-  const next = nextOf(lessons, known.lesson);
-  const isSeen = (/** @type {string} */ value) => known.head.rounds.includes(offerOf(lessons, value)?.title ?? "");
-  const proposed = planned.length > 0 ? nextPlanned(planned, now, isSeen) : next ? valueOf(next) : "";
+  // A presenter who can't see the plan doesn't know what follows an example.
+  const next = now && !offerOf(lessons, now) ? null : nextOf(lessons, known.lesson);
+  const proposed = planned.length > 0 ? nextPlanned(planned, now, seen) : next ? valueOf(next) : "";
   let chosen = proposed;
   const choose = (/** @type {{target: HTMLSelectElement}} */ { target }) => chosen = target.value;
   function fields() {
@@ -156,20 +158,32 @@ const fetchAssignments = async (course) =>
   course ? await ask("GET", `/courses/${course}`).then(({ assignments }) => assignments, () => []) : [];
 
 /**
+ * Return what a lecture's staff know about it. Only this names the course of a lecture that was started without one.
+ * @param {string} id
+ * @returns {Promise<OpenLecture|undefined>}
+ */
+export async function fetchOpenLecture(id) {
+  const lectures = /** @type {OpenLecture[]} */ (await ask("GET", "/lectures").catch(() => []));
+  return lectures.find(({ running }) => running === id);
+}
+
+/**
  * Open the dialog. The server notifies all members of the move.
  * @param {string} id of the lecture
  * @param {LectureDocument} known
  * @throws {ApiError} if the catalogue cannot be loaded
  */
 export async function openMove(id, known) {
+  const lecture = await fetchOpenLecture(id);
+  const course = known.head.course ?? lecture?.course;
   const [all, own, assignments] = await Promise.all([
     ask("GET", "/lessons"),
-    fetchCourseLessons(known.head.course),
-    fetchAssignments(known.head.course),
+    fetchCourseLessons(course),
+    fetchAssignments(course),
     fetchSheet("lecture_move"),
   ]);
   const lessons = /** @type {Offered[]} */ ([...all, ...own]).filter(({ broken }) => !broken);
-  const { fields, place } = createFields(id, known, lessons, assignments);
+  const { fields, place } = createFields(id, known, lessons, assignments, lecture?.presented ?? []);
   showFormDialog(t("Take the class to another scenario"), {
     fields,
     cancel: t("Stay here"),

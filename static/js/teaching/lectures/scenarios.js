@@ -61,12 +61,11 @@ export function plannedIn({ lesson, scenario, next_scenarios }) {
 }
 
 /**
- * Return the planned scenario that follows the current one. After a detour, return the first that the class has not
- * seen.
+ * Return the next planned scenario that the class has not seen. Those that were skipped come last.
  * @param {string[]} planned option values
  * @param {string} here the current option value
- * @param {(value: string) => boolean} isSeen
+ * @param {string[]} seen
  * @returns {string} the sandbox's value at the end of the plan
  */
-export const nextPlanned = (planned, here, isSeen) =>
-  (planned.includes(here) ? planned[planned.indexOf(here) + 1] : planned.find((value) => !isSeen(value))) ?? "";
+export const nextPlanned = (planned, here, seen) =>
+  [...planned.slice(planned.indexOf(here) + 1), ...planned].find((one) => one !== here && !seen.includes(one)) ?? "";

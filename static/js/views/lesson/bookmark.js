@@ -1,5 +1,6 @@
 // The learner's place in a scenario. It follows the questions that open, and the presenter in a class.
 
+import { hasFixedRun } from "../../state/fixed_run.js";
 import { t } from "../../words/translate.js";
 import { areMet, firstUnfinished, goalsOf, hasRequired, questionOf, stepAsking } from "./scenario.js";
 import { isPerBranch } from "../question/registry.js";
@@ -24,6 +25,9 @@ const describeLateVerdict = (step, right) =>
   right
     ? t("The result for the question at step {step} is in: you were right.", { step })
     : t("The result for the question at step {step} is in: it went differently.", { step });
+
+/** @param {ViewModel} vm */
+const isUntouched = ({ branches }) => branches.every(({ last_position }) => last_position === 0);
 
 export class Bookmark {
   /** The index of the current step. */
@@ -106,8 +110,7 @@ export class Bookmark {
    * @param {ViewModel} vm
    */
   beginIfNew(scenario, vm) {
-    const isNew = vm.branches.every(({ last_position }) => last_position === 0);
-    if (isNew && !this.#hasBegun) this.#turnTo(scenario, 0);
+    if (isUntouched(vm) && !this.#hasBegun) this.#turnTo(scenario, 0);
   }
 
   /**
@@ -187,7 +190,9 @@ export class Bookmark {
     const at = stepAsking(scenario, question);
     const readsFirst = this.#hasBegun && at > this.at && vm.role === "control" && !vm.recorded;
     const isLed = vm.inAssignment?.follows && vm.reading;
-    if (at >= 0 && at !== this.at && !readsFirst && !isLed) this.go(scenario, at, false);
+    // In a fixed run, several steps can end before the first event.
+    const isUnread = !this.#hasBegun && hasFixedRun(vm.lesson) && isUntouched(vm);
+    if (at >= 0 && at !== this.at && !readsFirst && !isLed && !isUnread) this.go(scenario, at, false);
     this.#hasBegun = true;
   }
 

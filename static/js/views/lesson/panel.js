@@ -4,6 +4,7 @@ import { html, icon, mount, render } from "../../page/html.js";
 import { isProjecting } from "../../page/projector.js";
 import { setData } from "../../page/shell.js";
 import { exampleOrigin } from "../../state/branches.js";
+import { hasFixedRun } from "../../state/fixed_run.js";
 import { t } from "../../words/translate.js";
 import { createFold } from "../fold.js";
 import { markTargets } from "../pointing.js";
@@ -188,6 +189,7 @@ export function createLessonPanel(root, draw, send, read) {
     text.rest.classList.toggle("asking", isAsking(vm) && (status.waiting === status.at || isVoting(vm)) && !vm.pending);
     text.conclusion.toggleAttribute("hidden", !status.showsConclusion);
     body.classList.toggle("moved-on", Boolean(status.ending?.figure && !status.ending.isShown && !vm.showing));
+    root.classList.toggle("only-follows", Boolean(vm.inAssignment?.follows) && hasFixedRun(vm.lesson));
     if (Boolean(body.ariaBusy) !== Boolean(vm.pending)) body.ariaBusy = vm.pending ? "true" : null;
     const lab = /** @type {HTMLElement} */ (root.closest(".lab"));
     setData(lab, "asks", questionBox.asks);

@@ -1,6 +1,7 @@
 // The question box. It handles the states common to all kinds of question: open, chosen, locked in, then right or wrong.
 
 import { shownPoints } from "../../words/numbers.js";
+import { hasFixedRun } from "../../state/fixed_run.js";
 import { t } from "../../words/translate.js";
 import { button } from "../../page/buttons.js";
 import { classes, html, icon, keyed, mount, render } from "../../page/html.js";
@@ -168,11 +169,12 @@ function drawFeedback({ question, kind, vm, mayAnswer, send }, status, retry) {
   if (state === "locked" && !question.polled && voteOn(question, vm)) {
     return html`<p class="feedback">${t("Waiting for the class.")}</p>`;
   }
+  const isUnanswered = question.chosen === null && hasFixedRun(vm.lesson);
   const says = state === "locked"
     ? describeLocked(question.chosen !== null || question.polled === true, isStepDone)
     : (ending && showsConclusion) || question.details?.is_opinion
     ? mistakeOf(question)
-    : question.feedback ?? VERDICTS[state === "right" ? "right" : "wrong"];
+    : question.feedback ?? (isUnanswered ? "" : VERDICTS[state === "right" ? "right" : "wrong"]);
   const isHere = isPast(vm, question.decided_on ?? null, position ?? 0);
   const decided = drawDecided(question, isHere ? send : null);
   // A design that timed out has no deciding event.

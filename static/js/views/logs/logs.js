@@ -45,6 +45,7 @@ import {
   sizeForNotes,
   TEXT_PX,
 } from "./cell_size.js";
+import { hasFixedRun } from "../../state/fixed_run.js";
 import { contentKey, fitRows, watchSize } from "./fit.js";
 import { createSpeller } from "./spelling.js";
 import { VoterColumns } from "./voters.js";
@@ -397,7 +398,8 @@ class LogMatrix {
    */
   #fitPanel({ lesson, lessonStep, origin }, scale) {
     const { last } = this.#columns;
-    if (!lesson || (lessonStep === this.#step && this.#entries > 0)) return;
+    // The buttons of a fixed run don't say how many entries it appends.
+    if (!lesson || hasFixedRun(lesson) || (lessonStep === this.#step && this.#entries > 0)) return;
     this.#step = lessonStep;
     const given = Math.max(0, ...Object.values(origin?.servers ?? {}).map(lastIndex));
     this.#entries = Math.max(this.#entries, given + plannedEntries(lesson), last);
@@ -423,7 +425,7 @@ class LogMatrix {
       hasManyVoters: this.#voters.groups > 2,
       // The figures of the paper and other given logs are about terms, and must be seen whole.
       prefersTerms: vm.prefersTerms ||
-        (vm.lesson !== null
+        (vm.lesson !== null && !hasFixedRun(vm.lesson)
           ? Object.keys(state.servers).length > FEW_SERVERS
           : Object.values(vm.origin?.servers ?? {}).some(({ log }) => log.entries.length > 0)),
     };

@@ -32,6 +32,7 @@ const DUE_MS = { close: 2000, split: 1000, outcome: 1000 };
  * @property {(path: string, body: Record<string, unknown>) => Promise<unknown>} post send a request to a path of the
  *   lecture
  * @property {() => void} chooseScenario
+ * @property {() => Promise<boolean>} hasExamples whether any are waiting to be presented
  */
 
 export class Clicker {
@@ -136,6 +137,7 @@ export class Clicker {
     const move = direction === "forward" ? next : this.lecture.sharing.isInStep ? other(this.#situation(vm)) : null;
     const isLate = direction === "forward" && this.#due.followsAnimation && !this.#isAnimating;
     if (!move || Date.now() - this.#due.since_ms < (DUE_MS[move.kind] ?? (isLate ? LATE_MS : 0))) return;
+    if (move.kind === "begin") return void this.#begin(move);
     if (move.kind === "leave") this.lecture.chooseScenario();
     this.#restored = move.restores ?? this.#restored;
     for (const action of move.actions ?? []) {
@@ -144,6 +146,15 @@ export class Clicker {
     }
     if (move.requests) void this.#request(move.requests);
     this.update(viewModel(lab.store, lab.playhead, lab.uiState, performance.now()));
+  }
+
+  /**
+   * Leave an empty sandbox if examples are waiting, which another tab may have added just now. Otherwise make the move.
+   * @param {Move} move
+   */
+  async #begin({ actions = [] }) {
+    if (await this.lecture.hasExamples()) this.lecture.chooseScenario();
+    else for (const action of actions) this.lab.send(action);
   }
 
   /** @param {NonNullable<Move["requests"]>} requests */

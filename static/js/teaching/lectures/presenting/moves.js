@@ -15,7 +15,7 @@ import { isPerBranch } from "../../../views/question/registry.js";
 /**
  * The effect of a key press: actions in the lab, requests to the lecture, or the move to another scenario.
  * @typedef {object} Move
- * @property {"wait"|"act"|"play"|"restart"|"turn"|"close"|"split"|"outcome"|"again"|"dismiss"|"leave"|"skip"} kind
+ * @property {"wait"|"begin"|"act"|"play"|"restart"|"turn"|"close"|"split"|"outcome"|"again"|"dismiss"|"leave"|"skip"} kind
  * @property {string} says
  * @property {Action[]} [actions]
  * @property {[path: string, body: Record<string, unknown>][]} [requests]
@@ -72,6 +72,16 @@ const turnTo = (step, moment = { type: "latest" }) => ({
 });
 
 /**
+ * Return the move that turns to a step and does its action.
+ * @param {Step} step
+ * @returns {Move}
+ */
+function playThrough(step) {
+  const [move, [{ does, id }]] = [turnTo(step), step.acts];
+  return { ...move, actions: [...move.actions ?? [], { type: "act", text: does, step: step.id, id }] };
+}
+
+/**
  * Return the move to a step that has been played, with its figure or else its last moment.
  * @param {Step} step
  * @param {ViewModel} vm
@@ -101,7 +111,9 @@ const restart = (step) => ({
 function restore({ vm, restored }, step) {
   // A restart keeps the steps that have no actions, so some interventions may stay. It is not tried twice for those.
   const restores = `${step.id} ${vm.unexpected}`;
-  if (!vm.unexpected?.length || restores === restored) return null;
+  // The next action returns to a fixed run by itself, but an open vote comes before that.
+  const hasStrayed = vm.unexpected?.length || (vm.leftAt && vm.held);
+  if (!hasStrayed || restores === restored) return null;
   return {
     kind: "restart",
     says: t("Restore the lesson's run for “{title}”", { title: step.title }),
@@ -154,7 +166,10 @@ export function forward(situation) {
   const aside = finishAside(known);
   if (aside) return aside;
   const step = steps[at];
-  if (!step) return { kind: "play", says: t("Go to the next change"), actions: [{ type: "stop", by: 1 }] };
+  if (!step) {
+    const kind = vm.edge.position === 0 && !vm.playing ? "begin" : "play";
+    return { kind, says: t("Go to the next change"), actions: [{ type: "stop", by: 1 }] };
+  }
   if (vm.pending || vm.judged !== vm.branch) return wait();
   // After a restart of the server, the room sends its questions last. Until then, the run does not seem to be held.
   // But in a step that has started again, the question of an earlier vote comes only with its action.
@@ -169,6 +184,8 @@ export function forward(situation) {
       : { kind: "turn", says: t("Return to the latest moment"), actions: [{ type: "latest" }] };
   }
   if (at < latest) {
+    // A note can be at the same event as the one before it, and so lie before the presenter's own actions.
+    if (vm.leftAt && figureOf(next, vm)) return lookBackAt(next, vm);
     if (at + 1 < latest) return turnTo(next, { type: "show_end", step: next.id });
     return (vm.held && restore(situation, next)) || turnTo(next);
   }
@@ -263,8 +280,11 @@ function runStep(situation, step) {
     return vm.playing ? wait() : play;
   }
   const following = steps[at + 1];
-  if (!following) return { kind: "leave", says: t("Choose the next scenario") };
-  return restore(situation, following) ?? turnTo(following);
+  if (!following) {
+    const hasJustActed = vm.leftAt && !vm.playing && vm.steps.at(-1)?.cause.kind === "intervention";
+    return hasJustActed ? play : { kind: "leave", says: t("Choose the next scenario") };
+  }
+  return restore(situation, following) ?? (following.isBare ? playThrough(following) : turnTo(following));
 }
 
 /**

@@ -8,7 +8,7 @@ import { html, mount } from "../../../page/html.js";
  * @typedef {{id: string, does: string, says: string}} Act
  * @typedef {{id: string, title: string, html: string, text: string, code?: string, reveal?: string, point?: string,
  *   goals: string[], question: string|null, acts: Act[], moves?: string[], views?: string[], figure?: object|null,
- *   ends?: number[]}} Step
+ *   ends?: number[], isBare?: boolean}} Step `isBare` says that it has nothing to show before its one action plays
  */
 
 /** The number of characters below which a sentence says too little by itself. */
@@ -29,6 +29,7 @@ export function stepsOf(lesson) {
       ...step,
       text: projectedText(step.html, Boolean(step.ends)),
       code: [...parse(step.html).querySelectorAll("pre")].map(({ outerHTML }) => outerHTML).join(""),
+      isBare: step.ends?.length === 1 && !parse(projectedText(step.html, true)).textContent?.trim(),
       point: step.reveal && firstSentence(step.reveal),
       acts: actsIn(step.solution?.html ?? step.html, step.id),
     }));

@@ -159,9 +159,12 @@ export function createSlide() {
       const at = steps.findIndex(({ id }) => id === shown);
       const before = content;
       content = asideContent(known) ?? (at < 0 ? { title: "" } : stepContent(steps[at], vm, known.splits, conclusions));
+      const number = `${at + 1}/${steps.length}`;
+      // The title of an example's step has its number.
+      const title = content.title.replace(` (${number})`, "");
       const slide = html`
         <header>
-          <h2>${at >= 0 && html`<span class="num">${at + 1}/${steps.length}</span>`}${content.title}</h2>
+          <h2>${at >= 0 && html`<span class="num">${number}</span>`}${title}</h2>
           <p><span>${statusOf(known, vm, content, steps[at]?.question)}</span>${countdown(
             known.head.closing?.until_ms,
           )}</p>

@@ -18,8 +18,9 @@ import { confirmJump } from "../../../room/jumps.js";
 import { courseCrumbs, courseUrl } from "../../shared/way_back.js";
 import { Ballots, noteOn } from "./ballots.js";
 import { LectureSocket } from "../socket.js";
-import { openMove } from "../move_dialog.js";
+import { fetchOpenLecture, openMove } from "../move_dialog.js";
 import { ViewSharing } from "./view_sharing.js";
+import { hasFixedRun } from "../../../state/fixed_run.js";
 import { statusOf } from "./status.js";
 import { applyFrame, lostCountdown, presents, scenarioTitle } from "../document.js";
 import { setClock } from "../../../page/server_clock.js";
@@ -245,6 +246,7 @@ export class Attending {
       sharing,
       post: (path, body) => ask("POST", lecturePath(this.id, path), body),
       chooseScenario: this.#actions.goOn,
+      hasExamples: async () => Boolean((await fetchOpenLecture(this.id))?.replaceable.length),
     });
     document.getElementById("lesson")?.append(this.#slide.node, this.#clicker.node);
     const top = /** @type {HTMLElement} */ (document.getElementById("top"));
@@ -314,6 +316,8 @@ export class Attending {
   /** @param {ViewModel} vm */
   #draw(vm) {
     const { head } = this.known;
+    // An example can begin with a note, which the class and the review must get before the presenter's first input.
+    if (!this.known.view && vm.judged && vm.edge.position === 0 && hasFixedRun(vm.lesson)) this.#sharing?.lead();
     this.#sharing?.update(vm);
     this.#revealQuestion(vm);
     if (this.#polls) this.#clicker?.update(vm);

@@ -1,4 +1,4 @@
-"""What an author adds to a run: a title, notes on its moments, and marks. None of it changes the run or its digest."""
+"""A run's title, the notes on its moments, and its marks. They don't change the run or its digest."""
 
 import re
 from collections.abc import Sequence

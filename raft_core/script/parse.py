@@ -72,7 +72,7 @@ def _as_written(error: ScriptError, found: list[Statement]) -> ScriptError:
 
 
 def is_title(statement: Statement) -> bool:
-    """Return whether a statement is the title, which may stand anywhere."""
+    """Return whether a statement is the title, which can be on any line."""
     return statement.words[0].raw.lower() == "title"
 
 

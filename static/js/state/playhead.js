@@ -238,7 +238,7 @@ export class Playhead {
     }
   }
 
-  /** The position at which the replay will end, or null if it goes on to the edge or there is none. */
+  /** The position at which the replay will end, or null if it continues to the edge or there is none. */
   get destination() {
     return this.replaying ? this.#way?.positions.at(-1) ?? null : null;
   }

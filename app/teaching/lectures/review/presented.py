@@ -1,4 +1,4 @@
-"""Which steps and answers a class has seen. A review must not contain any others."""
+"""The steps and answers that a class has seen. A review must not contain any others."""
 
 from __future__ import annotations
 

@@ -35,7 +35,7 @@ class ReviewedStep:
 
 @dataclass(slots=True, frozen=True)
 class ReviewedRound:
-    """What a round's room has shown. It contains nothing about any member. `is_lost` means that the room is gone."""
+    """A round's steps and runs, with nothing about any member. `is_lost` means that the room is gone."""
 
     steps: list[ReviewedStep] = field(default_factory=list)
     runs: list[ReviewedRun] = field(default_factory=list)

@@ -40,7 +40,7 @@ def _return_to_run(room: Room, guide: Guide | None, end: int) -> None:
     """
     ends = [act.to for step in guide.scenario.steps for act in step.acts] if guide is not None else []
     if guide is None or end not in ends:
-        raise RequestError("bad_act", Errors.unexpected(f"play to {end}"), where="text")
+        raise RequestError("bad_act", Errors.unexpected(str(end)), where="text")
     branch = room.branch
     left_at = guide.left_run_at(branch)
     if left_at is None and branch.last_position <= end:

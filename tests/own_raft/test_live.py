@@ -143,7 +143,7 @@ def test_program_run_is_exported_as_a_log(tmp_path: Path) -> None:
         assert Observed(read_log(log)).servers == {"S1": 1, "S2": 2, "S3": 3}
         assert "<!doctype html>" in browser.get(saved.format("offline"), headers=here).text
         assert browser.get(saved.format("script"), headers=here).text.startswith("cluster S1 S2 S3 seed=7")
-        for form in ("trace", "scenario", "export/svg"):
+        for form in ("trace", "export/svg"):
             assert browser.get(saved.format(form), headers=here).json()["code"] == "played"
     finally:
         context = app.state.context

@@ -130,6 +130,9 @@ def _taken(
             "undecided": len(answered - work.shown_outcomes),
             "questions": len(graded),
         }
+        if graded and scenario and scenario.run is not None and not any(goal.points for goal in scenario.goals):
+            # These goals only mark the ends of the steps, so the answers show the progress.
+            taken[name] |= {"met": 0, "skipped": 0, "goals": 0}
     return taken
 
 

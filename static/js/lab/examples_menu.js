@@ -93,7 +93,7 @@ export function createExamplesMenu(top, send) {
     "aria-haspopup": "dialog",
     hidden: true,
   }));
-  top.querySelector("nav")?.append(node);
+  top.querySelector("nav")?.after(node);
   return {
     update(vm) {
       title = vm.exampleTitle ?? "";

@@ -36,6 +36,7 @@ class NoteProblems(Texts):
     answer_count = Text("a question needs 2 to {limit} answers")
     no_question = Text("answers need a question")
     same_answers = Text("two answers are the same, or one is empty")
+    question_in_class = Text("a note in a lecture or homework can't ask a question")
     no_such_answer = Text("the right answer must be one of the answers")
 
 

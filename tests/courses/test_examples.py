@@ -109,3 +109,11 @@ def test_an_example_is_homework_that_outlasts_a_restart_in_the_middle_of_a_step(
     line.until("goals", lambda frame: frame["step"] == 1)
     ada.ask("POST", f"{path}/hand-in", {})
     assert term.grade(ada, homework)["points"] == 10
+
+
+def test_a_lectures_own_notes_ask_no_question_whose_answer_students_would_get(term):
+    lead = presenter(term.served, None, None).enter()
+    directive = 'note "S1 wins." ask="Who wins?" answers="S1"|"S2" right=1'
+    lead.send(type="intervene", request=1, directive=directive, branch="main", position=None)
+    assert lead.until("error")["code"] == "bad_note"
+    assert "S1 wins." not in json.dumps(lead.seen)

@@ -14,7 +14,7 @@ from app.common.wire.server import Accepted, RunNotes, SentNote
 from app.lab.live.branching import check_position
 from app.lab.live.room import Room
 from app.lab.saving.records import NoteDeleted, RunAnnotated
-from raft_core.notes import MAX_TITLE, Notebook, NoteError, asked_at, clean_targets, clean_text, make_note
+from raft_core.notes import MAX_TITLE, Notebook, NoteError, NoteProblems, asked_at, clean_targets, clean_text, make_note
 from raft_core.script import parse_directive
 from raft_core.script.notes import AddNote, Annotation, SetMarks, SetTitle, annotate
 from raft_core.session import Session
@@ -64,6 +64,9 @@ def _refusing(room: Room) -> Iterator[None]:
 
 def _write(room: Room, action: Annotation, branch: Branch, position: int, identity: str = "") -> None:
     check_position(branch, position)
+    if room.owner is not None and isinstance(action, AddNote) and action.note.question:
+        # Every viewer gets all notes, so a class would get the answer together with the question.
+        raise NoteError(NoteProblems.question_in_class())
     if set_notebook(room, annotate(room.session.notebook, action, branch, position, identity)):
         # A replay must reach the note's step before it reads the note.
         room.log.mark(room.branch)

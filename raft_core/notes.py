@@ -1,4 +1,4 @@
-"""A run's title, the notes on its moments, and its marks. They don't change the run or its digest."""
+"""A run's title, the notes on its moments, its marks and its puzzle. They don't change the run or its digest."""
 
 import re
 from collections.abc import Sequence
@@ -70,12 +70,35 @@ class PlacedNote:
 
 
 @dataclass(slots=True, frozen=True)
+class PuzzleTerms:
+    """What a puzzle asks for. `goal` is the name of a goal or a predicate, and `moves` are the kinds that it allows.
+
+    `explain` is the question that the student's notes must answer, if any. `variations` are the renamings under which
+    the puzzle is proved solvable. A run that is one of them has its `student` instead.
+    """
+
+    task: str
+    goal: str
+    moves: tuple[str, ...]
+    explain: str = ""
+    points: int = 5
+    explain_points: int = 0
+    variations: tuple[int, ...] = ()
+    student: str = ""
+
+
+@dataclass(slots=True, frozen=True)
 class Notebook:
-    """A run's title, its marks without a note, and the notes of all its branches in the order of their creation."""
+    """A run's title, its marks without a note, and the notes of all its branches in the order of their creation.
+
+    If the run has a `puzzle`, its start is the main branch up to the position `puzzle_start`.
+    """
 
     title: str = ""
     marks: tuple[str, ...] = ()
     notes: tuple[PlacedNote, ...] = ()
+    puzzle: PuzzleTerms | None = None
+    puzzle_start: int = 0
 
     def on(self, branch: Branch) -> list[PlacedNote]:
         """Return the notes of a branch in order, including those before its fork."""
@@ -84,7 +107,9 @@ class Notebook:
 
     def of(self, branch: Branch) -> "Notebook":
         """Return the notebook of a run that consists of one of the branches."""
-        return replace(self, notes=tuple(replace(each, branch=MAIN) for each in self.on(branch)))
+        own = replace(self, notes=tuple(replace(each, branch=MAIN) for each in self.on(branch)))
+        has_start = self.puzzle_start <= branch.last_position and branch.holder(self.puzzle_start).id == MAIN
+        return own if has_start else replace(own, puzzle=None, puzzle_start=0)
 
     def with_note(self, branch: Branch, position: int, note: RunNote, identity: str = "") -> "Notebook":
         """Add a note, or replace the one with this ID. Raises NoteError if there are too many."""
@@ -102,8 +127,9 @@ class Notebook:
         return replace(self, notes=tuple(each for each in self.notes if each.id != identity))
 
     def until(self, position: int) -> "Notebook":
-        """Remove the notes after a position."""
-        return replace(self, notes=tuple(each for each in self.notes if each.position <= position))
+        """Remove the notes after a position, and a puzzle that starts after it."""
+        kept = replace(self, notes=tuple(each for each in self.notes if each.position <= position))
+        return kept if self.puzzle_start <= position else replace(kept, puzzle=None, puzzle_start=0)
 
 
 NO_NOTES: Final = Notebook()

@@ -24,7 +24,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser = commands.add_parser(
         "run",
         help="run a script and print its transcript",
-        description="Runs a Raft script. Exit code 0: all expectations hold, 1: one fails, 2: bad input.",
+        description="Runs a Raft script. Exit code 0: it passes, 1: an expectation or its puzzle fails, 2: bad input.",
     )
     parser.add_argument("file", metavar="FILE", help="the script; - reads stdin")
     parser.add_argument("--seed", type=whole_number(0, MAX_SEED), metavar="N", help="replaces the script's own seed")
@@ -68,9 +68,12 @@ def execute(args: argparse.Namespace) -> int:
             script = with_seed(script, args.seed)
         has_question = args.why is not None or args.timing is not None
         outcome = run_silently(script) if has_question else run(script, None if args.json else print)
-        code = 0 if outcome.passed else 1
+        puzzle = _check_puzzle(script, outcome) if outcome.passed and not has_question else None
+        code = 0 if outcome.passed and (puzzle is None or puzzle["passed"]) else 1
         if args.json:
-            print(json.dumps(_result(name, code, script, outcome), indent=2))
+            print(json.dumps(_result(name, code, script, outcome) | ({"puzzle": puzzle} if puzzle else {}), indent=2))
+        elif puzzle is not None:
+            print(f"puzzle {'passed' if puzzle['passed'] else 'failed'}: {puzzle['says']}")
         elif has_question and not _answer(name, outcome, args):
             return 2
         _write(args, outcome)
@@ -81,6 +84,24 @@ def execute(args: argparse.Namespace) -> int:
             print(json.dumps(_bad_input(name, error), indent=2))
         return 2
     return code
+
+
+def _check_puzzle(script: Script, outcome: Outcome) -> dict[str, Any] | None:
+    """Return whether a script solves its puzzle, and the reason. Return None if it has no puzzle."""
+    if (terms := outcome.session.notebook.puzzle) is None:
+        return None
+    from raft_core.practice.puzzles.authored import follow, prove, run_bounded
+    from raft_core.practice.puzzles.goals import PuzzleError
+    from raft_core.practice.puzzles.hand_ins import describe_play
+
+    try:
+        if terms.student:
+            verdict, says = describe_play(follow(outcome.session, outcome.branch).play)
+            return {"passed": verdict == "solved", "says": says}
+        count = len(prove(run_bounded(script)).terms.variations)
+    except PuzzleError as error:
+        return {"passed": False, "says": error.says}
+    return {"passed": True, "says": f"The solution reaches the goal with allowed moves, in {count} variations."}
 
 
 def _answer(name: str, outcome: Outcome, args: argparse.Namespace) -> bool:

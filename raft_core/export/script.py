@@ -1,15 +1,20 @@
 """Export to Raft script: the setup, the interventions, the waits between them, and the notes."""
 
 from collections.abc import Iterator, Sequence
+from operator import itemgetter
+from typing import TypeAlias
 
-from raft_core.notes import NO_NOTES, Notebook, PlacedNote
+from raft_core.notes import NO_NOTES, Notebook, PuzzleTerms, RunNote
 from raft_core.script import format_scenario
 from raft_core.script.format import format_title
 from raft_core.script.notes import AddNote, SetMarks
+from raft_core.script.puzzles import SetPuzzle
 from raft_core.sim.scenario import Scenario
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Recorded
 from raft_core.units import format_duration
+
+_Placed: TypeAlias = tuple[int, RunNote | PuzzleTerms]
 
 
 def script_text(
@@ -27,7 +32,9 @@ def script_parts(
 ) -> Iterator[str]:
     """Yield the text of `script_text` in parts. Steps that are appended after the first part are left out."""
     position, time_us, last = 0, 0, len(steps)
-    notes = sorted(notebook.notes, key=lambda each: each.position)
+    notes: list[_Placed] = [(each.position, each.note) for each in notebook.notes]
+    notes += [(notebook.puzzle_start, notebook.puzzle)] if notebook.puzzle is not None else []
+    notes.sort(key=itemgetter(0))
     yield format_title(notebook.title) + format_scenario(scenario).rstrip("\n") + "\n"
     for record in records:
         yield f"{_advance(steps, notes, position, time_us, record.position - 1, record.time_us)}{record.directive}\n"
@@ -43,17 +50,18 @@ def script_parts(
 
 
 def _advance(
-    steps: Sequence[Step], notes: list[PlacedNote], position: int, time_us: int, until_position: int, until_us: int
+    steps: Sequence[Step], notes: list[_Placed], position: int, time_us: int, until_position: int, until_us: int
 ) -> str:
     """Return the lines that advance to just before an intervention. The notes on the way are removed from `notes`."""
     lines = ""
-    while notes and notes[0].position <= until_position:
-        placed = notes.pop(0)
-        if placed.position > position:
-            lines += f"step {placed.position - position}\n"
-            position, time_us = placed.position, steps[placed.position - 1].time_us
+    while notes and notes[0][0] <= until_position:
+        place, note = notes.pop(0)
+        if place > position:
+            lines += f"step {place - position}\n"
+            position, time_us = place, steps[place - 1].time_us
         # A note within a `settle` follows it, because two shorter ones would be a different run.
-        lines += f"{AddNote(placed.note, position - placed.position).directive}\n"
+        action = AddNote(note, position - place) if isinstance(note, RunNote) else SetPuzzle(note)
+        lines += f"{action.directive}\n"
     return lines + _wait(steps, position, time_us, until_position, until_us)
 
 

@@ -1,25 +1,20 @@
 """The directives `title`, `note` and `marks`, which add to a run's notebook and leave the run as it is."""
 
-from collections.abc import Callable
 from dataclasses import dataclass, replace
-from typing import Final, TypeAlias, TypeVar
+from typing import Final, TypeAlias
 
-from raft_core.notes import MAX_ANSWERS, MAX_TITLE, Notebook, NoteError, RunNote, clean_targets, clean_text, make_note
+from raft_core.notes import MAX_ANSWERS, MAX_TITLE, Notebook, RunNote, clean_targets, clean_text, make_note
 from raft_core.script import arguments as read
 from raft_core.script.arguments import Arguments
 from raft_core.script.error import ScriptError, shown, unknown_word
+from raft_core.script.puzzles import SetPuzzle
+from raft_core.script.quoted_texts import checked, in_quotes, text_in_quotes
 from raft_core.script.texts import Expected, WordKinds
 from raft_core.script.words import Word
 from raft_core.sim.timeline import Branch
 
-T = TypeVar("T")
-
 MAX_BACK: Final = 1_000_000
 _KEYS: Final = ("at", "ask", "answers", "right", "back")
-
-
-def _in_quotes(text: str) -> str:
-    return '"' + text.replace("\\", "\\\\").replace('"', '\\"') + '"'
 
 
 @dataclass(slots=True, frozen=True)
@@ -31,7 +26,7 @@ class SetTitle:
     @property
     def directive(self) -> str:
         """The action as a line of script."""
-        return f"title {_in_quotes(self.title)}"
+        return f"title {in_quotes(self.title)}"
 
 
 @dataclass(slots=True, frozen=True)
@@ -57,16 +52,16 @@ class AddNote:
     def directive(self) -> str:
         """The action as a line of script."""
         note = self.note
-        words = ["note", _in_quotes(note.says)]
+        words = ["note", in_quotes(note.says)]
         words += [f"at={','.join(note.targets)}"] if note.targets else []
         if note.question:
-            words += [f"ask={_in_quotes(note.question)}", f"answers={'|'.join(map(_in_quotes, note.answers))}"]
+            words += [f"ask={in_quotes(note.question)}", f"answers={'|'.join(map(in_quotes, note.answers))}"]
         words += [f"right={note.right + 1}"] if note.right is not None else []
         words += [f"back={self.back}"] if self.back else []
         return " ".join(words)
 
 
-Annotation: TypeAlias = SetTitle | SetMarks | AddNote
+Annotation: TypeAlias = SetTitle | SetMarks | AddNote | SetPuzzle
 
 
 def annotate(notebook: Notebook, action: Annotation, branch: Branch, position: int, identity: str = "") -> Notebook:
@@ -75,13 +70,15 @@ def annotate(notebook: Notebook, action: Annotation, branch: Branch, position: i
         return replace(notebook, title=action.title)
     if isinstance(action, SetMarks):
         return replace(notebook, marks=action.targets)
+    if isinstance(action, SetPuzzle):
+        return replace(notebook, puzzle=action.terms, puzzle_start=position)
     return notebook.with_note(branch, max(position - action.back, 0), action.note, identity)
 
 
 def read_title(words: Arguments) -> SetTitle:
     """Parse the arguments of `title`."""
     word = words.take(Expected.quoted_text())
-    return SetTitle(_checked(word, Expected.quoted_text(), lambda: clean_text(_text(word), MAX_TITLE)))
+    return SetTitle(checked(word, Expected.quoted_text(), lambda: clean_text(text_in_quotes(word), MAX_TITLE)))
 
 
 def read_marks(words: Arguments) -> SetMarks:
@@ -92,13 +89,13 @@ def read_marks(words: Arguments) -> SetMarks:
 def read_note(words: Arguments) -> AddNote:
     """Parse the arguments of `note`."""
     first = words.take(Expected.quoted_text())
-    says, options = _text(first), _options(words)
+    says, options = text_in_quotes(first), _options(words)
     targets = _targets(options["at"][0]) if "at" in options else ()
-    question = _text(options["ask"][0]) if "ask" in options else ""
-    answers = [_text(word) for word in options.get("answers", [])]
+    question = text_in_quotes(options["ask"][0]) if "ask" in options else ""
+    answers = [text_in_quotes(word) for word in options.get("answers", [])]
     right = read.number(options["right"][0], 1, MAX_ANSWERS) - 1 if "right" in options else None
     back = read.number(options["back"][0], 0, MAX_BACK) if "back" in options else 0
-    return AddNote(_checked(first, Expected.note(), lambda: make_note(says, targets, question, answers, right)), back)
+    return AddNote(checked(first, Expected.note(), lambda: make_note(says, targets, question, answers, right)), back)
 
 
 def _options(words: Arguments) -> dict[str, list[Word]]:
@@ -117,19 +114,5 @@ def _options(words: Arguments) -> dict[str, list[Word]]:
     return found
 
 
-def _text(word: Word) -> str:
-    """Return a text, which needs quotes so that it keeps its letter case."""
-    if not word.raw.startswith('"'):
-        raise ScriptError(word.place, shown(word.raw), Expected.quoted_text())
-    return word.text
-
-
 def _targets(word: Word) -> tuple[str, ...]:
-    return _checked(word, Expected.marks(), lambda: clean_targets(word.text.split(",")))
-
-
-def _checked(word: Word, legal: str, make: Callable[[], T]) -> T:
-    try:
-        return make()
-    except NoteError as error:
-        raise ScriptError(word.place, shown(word.raw), legal, error.says) from None
+    return checked(word, Expected.marks(), lambda: clean_targets(word.text.split(",")))

@@ -26,6 +26,7 @@ from raft_core.script.forms import FORMS
 from raft_core.script.letter_case import with_usual_words
 from raft_core.script.notes import AddNote, read_marks, read_note, read_title
 from raft_core.script.predicate import Predicate, PredicateReader
+from raft_core.script.puzzles import PuzzleSyntax, SetPuzzle, read_puzzle_line
 from raft_core.script.start import ScenarioReader
 from raft_core.script.texts import Diagnostics, Expected, Problems, WordKinds
 from raft_core.script.words import END, Statement, Word, check_size, statements
@@ -98,6 +99,9 @@ def _script(written: list[Statement], edition: int) -> Script:
     notes = [each for each in directives if isinstance(each.action, AddNote)]
     if len(notes) > MAX_NOTES:
         raise ScriptError(notes[MAX_NOTES].place, shown("note"), END, NoteProblems.too_many_notes(MAX_NOTES))
+    puzzles = [each for each in directives if isinstance(each.action, SetPuzzle)]
+    if len(puzzles) > 1:
+        raise ScriptError(puzzles[1].place, shown("puzzle"), END, PuzzleSyntax.second())
     return Script(start.scenario, tuple(directives), _title([each for each in written if is_title(each)]))
 
 
@@ -269,6 +273,7 @@ _READERS: Final[dict[str, Callable[[Arguments], Action]]] = {
     "title": read_title,
     "note": read_note,
     "marks": read_marks,
+    "puzzle": read_puzzle_line,
 }
 VERBS: Final = tuple(_READERS)
 """Every directive that may follow the set-up lines."""

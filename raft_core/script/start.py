@@ -10,6 +10,7 @@ from raft_core.script.settings import differing, settings_of
 from raft_core.script.texts import Expected, Problems, WordKinds
 from raft_core.script.words import END, Statement, Word
 from raft_core.settings import SETTINGS
+from raft_core.sim.renaming import MAX_RENAMING
 from raft_core.sim.scenario import EDITION, ClientStart, Scenario, ServerStart
 from raft_core.sim.starting_leaders import StartingLeaderTexts, find_conflict
 from raft_core.units import format_duration, format_range
@@ -34,9 +35,10 @@ class ScenarioReader:
         if not self._members:
             words.take(SERVERS)
             raise ScriptError(statement.words[1].place, shown(statement.words[1].raw), SERVERS)
-        options = words.options(("learners", *SETTINGS, "edition"))
+        options = words.options(("learners", *SETTINGS, "edition", "renaming"))
         self._learners = self._read_learners(options.pop("learners", None))
         self._edition = read.number(options.pop("edition"), 1, EDITION) if "edition" in options else edition
+        self._renaming = read.number(options.pop("renaming"), 1, MAX_RENAMING) if "renaming" in options else 0
         self._settings = settings_of(options)
         self._starts: dict[ServerId, ServerStart] = {}
         self._clients: dict[str, ClientStart] = {}
@@ -56,6 +58,7 @@ class ScenarioReader:
             tuple(self._starts[server] for server in sorted(self._starts)),
             tuple(self._clients[name] for name in sorted(self._clients, key=client_order)),
             self._edition,
+            self._renaming,
         )
 
     def add(self, statement: Statement) -> None:
@@ -151,6 +154,7 @@ def format_scenario(scenario: Scenario, edition: int = EDITION) -> str:
     words = [f"learners={learners}"] if learners else []
     words += differing(scenario.settings)
     words += [f"edition={scenario.edition}"] if scenario.edition != edition else []
+    words += [f"renaming={scenario.renaming}"] if scenario.renaming else []
     lines = [" ".join(["cluster", members, *words])]
     lines += [_server_line(start) for start in scenario.starts]
     lines += [_client_line(start) for start in scenario.clients]

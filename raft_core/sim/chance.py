@@ -14,6 +14,7 @@ DUPLICATE_LATENCY: Final = 5
 FSYNC: Final = 6
 RELEASE: Final = 7
 PROGRAM: Final = 8
+RENAMING: Final = 9
 
 _MASK: Final = 0xFFFF_FFFF_FFFF_FFFF
 

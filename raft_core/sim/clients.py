@@ -156,17 +156,24 @@ def _next_target(world: World, operation: Operation, hint: ServerId) -> ServerId
     """Return the hinted leader, or else the next server not tried since the last backoff."""
     if hint and hint not in operation.asked:
         return hint
-    for first in (operation.server + 1, 1):
-        for server in range(first, len(world.servers)):
-            if world.servers[server] is not None and server not in operation.asked:
-                return server
+    for after in (operation.server, NOBODY):
+        for server in _servers_after(world, after):
+            if server.id not in operation.asked:
+                return server.id
     return NOBODY
+
+
+def _servers_after(world: World, after: ServerId) -> list[Server]:
+    """Return the servers that a client tries after one, in the order of their original names."""
+    originals = world.originals
+    later = [server for server in world.members() if originals[server.id] > originals[after]]
+    return sorted(later, key=lambda server: originals[server.id])
 
 
 def _first_up(world: World, client: Client) -> ServerId:
     """Return the first server that is up, preferring those on the client's side."""
     first = NOBODY
-    for server in world.members():
+    for server in _servers_after(world, NOBODY):
         if server.up and server.id not in client.unreached:
             return server.id
         if server.up and first == NOBODY:

@@ -44,6 +44,7 @@ class Scenario:
     """The initial state and settings of a cluster.
 
     `edition` selects the version of the rules. Comparisons ignore it, so that a saved run still matches its lesson.
+    `renaming` says whose random numbers each server draws (`raft_core.sim.renaming`).
     """
 
     servers: tuple[ServerId, ...]
@@ -52,3 +53,4 @@ class Scenario:
     starts: tuple[ServerStart, ...] = ()
     clients: tuple[ClientStart, ...] = ()
     edition: int = field(default=EDITION, compare=False)
+    renaming: int = 0

@@ -3,6 +3,7 @@
 import json
 import re
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Final
 
@@ -16,12 +17,14 @@ from raft_core.notes import (
     NoteError,
     NoteProblems,
     PlacedNote,
+    PuzzleTerms,
     clean_targets,
     clean_text,
     make_note,
 )
 from raft_core.phrase import Text, Texts
 from raft_core.script import Scenario, ScriptError, Settle, parse, parse_directive
+from raft_core.script.puzzles import SetPuzzle
 from raft_core.sim.intervention import Intervention
 from raft_core.sim.timeline import MAIN, Recorded
 from raft_core.trace.record import (
@@ -301,7 +304,7 @@ def _skipped(number: int, end: Line) -> Skipped:
 
 
 def _notebook(number: int, end: Line) -> Notebook:
-    """Read the title, the marks and the notes from the end line."""
+    """Read the title, the marks, the notes and the puzzle from the end line."""
     title, marks, notes = end.get("title", ""), end.get("marks", []), end.get("notes", [])
     if not (_are_texts([title]) and _are_texts(marks) and isinstance(notes, list)):
         raise TraceError(number, TraceProblems.invalid_field(kind="end", field="notes"))
@@ -309,9 +312,20 @@ def _notebook(number: int, end: Line) -> Notebook:
         raise TraceError(number, NoteProblems.too_many_notes(MAX_NOTES))
     try:
         placed = tuple(_note(number, end, fields, str(at)) for at, fields in enumerate(notes, 1))
-        return Notebook(clean_text(title, MAX_TITLE), clean_targets(marks), placed)
+        return Notebook(clean_text(title, MAX_TITLE), clean_targets(marks), placed, *_puzzle(number, end))
     except NoteError as error:
         raise TraceError(number, error.says) from None
+
+
+def _puzzle(number: int, end: Line) -> tuple[PuzzleTerms | None, int]:
+    match end.get("puzzle"):
+        case None:
+            return None, 0
+        case {"position": int(start), "directive": str(line)} if _is_number(start) and start <= end["position"]:
+            with suppress(ScriptError):
+                if isinstance(action := parse_directive(line), SetPuzzle):
+                    return action.terms, start
+    raise TraceError(number, TraceProblems.invalid_field(kind="end", field="puzzle"))
 
 
 def _note(number: int, end: Line, fields: object, identity: str) -> PlacedNote:

@@ -13,6 +13,7 @@ from raft_core import ENGINE_VERSION
 from raft_core.check import Finding
 from raft_core.notes import Notebook
 from raft_core.script import format_scenario
+from raft_core.script.puzzles import SetPuzzle
 from raft_core.session import Session
 from raft_core.sim.scenario import EDITION
 from raft_core.sim.step import Step
@@ -246,9 +247,11 @@ def end_line(position: int, time_us: int, digest: str, findings: list[Finding], 
 
 
 def notebook_fields(notebook: Notebook, branch: Branch) -> Line:
-    """Return a branch's title, marks and notes as fields of the end line, without those that are empty."""
+    """Return a branch's title, marks, notes and puzzle as fields of the end line, without those that are empty."""
     notes = [{"position": each.position, **asdict(each.note)} for each in notebook.on(branch)]
     fields: Line = {"title": notebook.title, "marks": notebook.marks, "notes": notes}
+    if (puzzle := notebook.of(branch).puzzle) is not None:
+        fields["puzzle"] = {"position": notebook.puzzle_start, "directive": SetPuzzle(puzzle).directive}
     return {name: value for name, value in fields.items() if value}
 
 

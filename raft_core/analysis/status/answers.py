@@ -37,12 +37,12 @@ class KeyHistories:
         twin._wrong_reads = {name: found for name, found in self._wrong_reads.items() if found[0] <= position}
         return twin
 
-    def add(self, world: World, committed: Log, *, is_linearizable: bool) -> None:
+    def add(self, clients: Mapping[str, Client], position: int, committed: Log, *, is_linearizable: bool) -> None:
         """Record the requests that have changed, and judge the reads that have returned."""
-        changed = [client for name, client in world.clients.items() if client is not self.clients.get(name)]
-        self.clients = world.clients
+        changed = [client for name, client in clients.items() if client is not self.clients.get(name)]
+        self.clients = clients
         operations = [each for client in changed for each in (*client.recent[:1], client.pending) if each is not None]
-        for read in [self._record(operation, world.position) for operation in operations]:
+        for read in [self._record(operation, position) for operation in operations]:
             if read is not None and read.operation.command.op == "get" and read.operation.outcome == "ok":
                 self._judge(read, committed, is_linearizable=is_linearizable)
 

@@ -125,7 +125,8 @@ class StatusHistory:
         if not (is_needed or (checks.findings and checks.findings[-1].position == step.position)):
             return
         if has_requests:
-            self._answers.add(world, checks.committed_log, is_linearizable=not (checks.findings or is_imported))
+            is_linearizable = not (checks.findings or is_imported)
+            self._answers.add(world.clients, world.position, checks.committed_log, is_linearizable=is_linearizable)
         status = self._judge_cluster(world, checks) if self._note_change(world, step, kinds) else self.latest
         status = self._add_harms(status, world, checks, unknown_logs, kinds)
         self._previous = world

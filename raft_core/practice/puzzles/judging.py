@@ -1,10 +1,10 @@
 """A puzzle as a problem: its form, its hints, and the verdict on a run."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from dataclasses import replace
 from typing import Final
 
-from raft_core.phrase import Phrase, Text, Texts, listed
+from raft_core.phrase import Text, Texts, listed
 from raft_core.practice import topics
 from raft_core.practice.documents import Json
 from raft_core.practice.fields import Response, as_names
@@ -16,6 +16,7 @@ from raft_core.practice.puzzles.puzzle import Play, Puzzle, referee, set_up
 from raft_core.practice.puzzles.shortest import shortest_solution
 from raft_core.practice.recorder import PAUSE
 from raft_core.script import parse_directive
+from raft_core.script.puzzles import MOVES
 from raft_core.sim.intervention import Intervention
 from raft_core.sim.world import World
 
@@ -29,18 +30,6 @@ class PuzzleTexts(Texts):
     level_2 = Text("Make a write disappear, rescue a shrinking cluster, or force a snapshot.")
     level_3 = Text("Be the adversary: stall elections and exploit a bug.")
     label = Text("You have {limit:move|moves}. You may {moves}.")
-    cut = Text("cut a link")
-    heal = Text("heal a link")
-    timeout = Text("make a server time out")
-    heartbeat = Text("make a leader send heartbeats")
-    crash = Text("crash a server")
-    restart = Text("restart a server")
-    remove = Text("remove a server from the cluster")
-    snapshot = Text("make a server take a snapshot")
-    drop = Text("drop a message")
-    delay = Text("delay a message")
-    deliver = Text("deliver a message at once")
-    duplicate = Text("duplicate a message")
     above_par = Text("This run solves it in {moves:move|moves}. It can be done in {par}.")
     at_par = Text("This run solves it in {moves:move|moves}, which is par.")
     below_par = Text("This run solves it in {moves:move|moves}, which beats the par of {par}.")
@@ -61,20 +50,6 @@ class PuzzleTexts(Texts):
     hint_step = Text("One solution starts with the move “{move}”.")
 
 
-_MOVES: Final[Mapping[str, Phrase]] = {
-    "cut": PuzzleTexts.cut(),
-    "heal": PuzzleTexts.heal(),
-    "timeout": PuzzleTexts.timeout(),
-    "heartbeat": PuzzleTexts.heartbeat(),
-    "crash": PuzzleTexts.crash(),
-    "restart": PuzzleTexts.restart(),
-    "remove": PuzzleTexts.remove(),
-    "snapshot": PuzzleTexts.snapshot(),
-    "drop": PuzzleTexts.drop(),
-    "delay": PuzzleTexts.delay(),
-    "deliver": PuzzleTexts.deliver(),
-    "duplicate": PuzzleTexts.duplicate(),
-}
 _TOPICS: Final = {
     **dict.fromkeys(("late-vote", "slow-network", "stall"), topics.TIMING),
     **dict.fromkeys(("lose-a-write", "drop-a-write"), topics.LOG_REPAIR),
@@ -119,7 +94,7 @@ class PuzzleProblem(Problem):
         par = count_moves(solution)
         limit = par + _SPARE_MOVES
         self._field = MovesField(
-            label=PuzzleTexts.label(limit=limit, moves=listed([_MOVES[verb] for verb in puzzle.verbs])),
+            label=PuzzleTexts.label(limit=limit, moves=listed([MOVES[verb] for verb in puzzle.verbs])),
             servers=tuple(server.node.name for server in start.members()),
             verbs=puzzle.verbs,
             par=par,
@@ -127,7 +102,7 @@ class PuzzleProblem(Problem):
         )
         self.question = puzzle.goal
         if puzzle.required:
-            self.question = PuzzleTexts.requirement(goal=puzzle.goal, move=_MOVES[puzzle.required])
+            self.question = PuzzleTexts.requirement(goal=puzzle.goal, move=MOVES[puzzle.required])
         self.picture = PuzzlePicture.from_world(puzzle.script, start)
         self.fields = (self._field,)
         self.solution, self.marking = {"answer": solution}, PuzzleTexts.marking(limit)
@@ -187,13 +162,12 @@ class PuzzleProblem(Problem):
 
     def _objection(self, play: Play) -> str | None:
         """Return the reason why a run is not a solution, or None if it is one."""
-        for move in play.moves:
-            if not self._puzzle.allows(move):
-                return PuzzleTexts.not_allowed(move.directive)
+        if play.forbidden is not None:
+            return PuzzleTexts.not_allowed(play.forbidden.directive)
         if not play.is_solved:
             return PuzzleTexts.lost() if play.is_lost else PuzzleTexts.not_reached()
         if not uses_required_move(self._puzzle, [move.directive for move in play.moves]):
-            return PuzzleTexts.not_used(_MOVES[self._puzzle.required])
+            return PuzzleTexts.not_used(MOVES[self._puzzle.required])
         if len(play.moves) > self._field.limit:
             return PuzzleTexts.too_many(moves=len(play.moves), limit=self._field.limit)
         return None

@@ -42,7 +42,7 @@ def kinds_of_reads(history):
         world = world.copy()
         world.position += 1
         world.add_client(client)
-        answers.add(world, Log(), is_linearizable=True)
+        answers.add(world.clients, world.position, Log(), is_linearizable=True)
     kinds = {each.client: each.kind for each in answers.list_wrong_reads()}
     return " ".join(kinds.get(name, "read") for name in reads)
 

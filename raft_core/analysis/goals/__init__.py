@@ -1,0 +1,1 @@
+"""The named goals of puzzles. Read `catalogue` first: it has their meanings."""

@@ -1,0 +1,69 @@
+"""The rules that a `puzzle` line stands for: its named goal or its condition, and its moves."""
+
+from functools import partial
+from typing import Final
+
+from raft_core.analysis.goals.catalogue import GOALS
+from raft_core.analysis.goals.watch import GoalWatch
+from raft_core.check import Checks
+from raft_core.notes import PuzzleTerms
+from raft_core.phrase import Text, Texts, listed
+from raft_core.practice.puzzles.puzzle import Puzzle
+from raft_core.script.parse import parse_predicate
+from raft_core.script.predicate import Predicate, View
+from raft_core.script.predicate.outlook import TRIALS
+from raft_core.script.predicate.tree import And
+from raft_core.sim.step import Step
+from raft_core.sim.world import World
+
+COSTLY_NAMES: Final = frozenset({*TRIALS, "outcomes", "decided", "deciding"})
+"""The names whose value takes a simulation of its own, which a referee can't afford after every step."""
+
+
+class ConditionTexts(Texts):
+    """The texts about a goal that is a condition."""
+
+    missing = Text("Part of the goal holds, but not {parts}.")
+    too_costly = Text("The goal is too costly to judge, because {name} needs a simulation after every event.")
+
+
+class PuzzleError(ValueError):
+    """A puzzle that can't be set. `says` can be translated."""
+
+    def __init__(self, says: str) -> None:
+        super().__init__(says)
+        self.says = says
+
+
+class _ConditionWatch(GoalWatch):
+    """The judge of a predicate. A near miss is a position at which more parts of a conjunction hold than before."""
+
+    def __init__(self, predicate: Predicate) -> None:
+        self._parts = predicate.parts if isinstance(predicate, And) else (predicate,)
+        self._lacking = len(self._parts)
+
+    def is_reached(self, world: World, checks: Checks, step: Step | None) -> bool:
+        view = View(world, checks)
+        lacking = [part for part in self._parts if not part.holds(view)]
+        if 0 < len(lacking) < self._lacking:
+            self.missing = ConditionTexts.missing(listed([part.text for part in lacking]))
+        self._lacking = len(lacking)
+        return not lacking
+
+
+def rules_of(terms: PuzzleTerms) -> Puzzle:
+    """Return the puzzle that a referee needs for a run that includes the start. Raises PuzzleError."""
+    if terms.goal in GOALS:
+        watch = GOALS[terms.goal].watch
+    else:
+        predicate = parse_predicate(terms.goal)
+        for name in predicate.names:
+            if name.text in COSTLY_NAMES:
+                raise PuzzleError(ConditionTexts.too_costly(name.text))
+        watch = partial(_ConditionWatch, predicate)
+    return Puzzle("", terms.task, terms.moves, watch=watch, counts_moves=False)
+
+
+def needs_metrics(terms: PuzzleTerms) -> bool:
+    """Return whether a goal reads metrics, which slow a replay down."""
+    return terms.goal not in GOALS and any(name.field == "metrics" for name in parse_predicate(terms.goal).names)

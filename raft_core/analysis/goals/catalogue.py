@@ -56,9 +56,7 @@ class GoalTexts(Texts):
     )
     stale_read = Text("A stale read")
     stale_read_task = Text("Make a client read a value that is out of date.")
-    stale_read_meaning = Text(
-        "A read returns an older value than one that was committed, or that another read returned, before it began."
-    )
+    stale_read_meaning = Text("A read returns an outdated value, so that the clients' history isn't linearizable.")
 
 
 @dataclass(slots=True, frozen=True)

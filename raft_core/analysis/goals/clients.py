@@ -19,7 +19,7 @@ class ClientMisses(Texts):
     still_waiting = Text("{client}'s write is committed, but {client} is still waiting and may get its OK.")
     not_committed = Text("{client} got no OK, but its write isn't committed.")
     no_effect = Text("{client} got no OK, but its write changed nothing.")
-    not_stale = Text("{client}'s read returned, but it missed no write that was finished before it began.")
+    not_stale = Text("{client}'s read isn't stale. Its value must be replaced, with an OK, before the read begins.")
     no_value = Text("{client}'s read ended without a value.")
 
 

@@ -39,6 +39,7 @@ from app.common.wire import (
     material,
     metrics,
     problems,
+    puzzles,
     saved_work,
     server,
     state,
@@ -54,6 +55,7 @@ from app.learning.lessons.unexpected import HARMLESS_VERBS
 from raft_core import notes
 from raft_core.analysis.status import model as status
 from raft_core.analysis.status.severity import UNSAFE_PROPERTIES
+from raft_core.script.puzzles import GUARDED_MOVES, MAX_POINTS, MOVES
 from raft_core.settings import DEFAULTS, SETTINGS, TIMINGS
 from tools.environment import ROOT
 
@@ -61,6 +63,7 @@ FOLDER: Final = ROOT / "static" / "js" / "generated"
 SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
     "state.js": (state, metrics, step, status),
     "frames.js": (diagnosis, server),
+    "puzzles.js": (puzzles,),
     "saved_work.js": (saved_work,),
     "lecture_frames.js": (lectures,),
     "homework.js": (homework,),
@@ -281,6 +284,26 @@ export const SWITCHES = {{
 """
 
 
+def format_moves() -> str:
+    """Return the module with the kinds of move that a puzzle may allow, and the limits of its points."""
+    labels = "".join(f"  {kind}: t({dumps(label[0].upper() + label[1:])}),\n" for kind, label in MOVES.items())
+    return f"""// Generated from raft_core/script/puzzles.py by `make frame-types`. Do not edit.
+
+import {{ t }} from "../words/translate.js";
+
+/** @typedef {{keyof typeof KIND_LABELS}} MoveKind */
+
+export const KIND_LABELS = {{
+{labels}}};
+
+/** The kinds that a puzzle allows only if its author asks for them. */
+export const GUARDED_KINDS = new Set({dumps(sorted(GUARDED_MOVES))});
+
+export const DEFAULT_POINTS = {notes.PuzzleTerms("", "", ()).points};
+export const MAX_POINTS = {MAX_POINTS};
+"""
+
+
 def generate() -> dict[Path, str]:
     """Return the content of every generated file."""
     files = {path: TypeFile(path) for path in SOURCES}
@@ -302,7 +325,9 @@ def generate() -> dict[Path, str]:
     files["lecture_frames.js"].add_frames(
         "LectureFrame", "A frame from the server.", get_args(lectures.AnyLectureFrame)
     )
-    return {FOLDER / path: file.text() for path, file in files.items()} | {FOLDER / "settings.js": format_settings()}
+    texts = {path: file.text() for path, file in files.items()}
+    texts |= {"settings.js": format_settings(), "moves.js": format_moves()}
+    return {FOLDER / path: text for path, text in texts.items()}
 
 
 def main() -> None:

@@ -38,6 +38,7 @@ from app.lab.routes.pages import add_error_handlers, pages_router
 from app.lab.routes.practice import practice_pages_router, practice_router
 from app.lab.routes.progress_copy import progress_copy_router
 from app.lab.routes.public_turns import PublicTurns
+from app.lab.routes.puzzles import puzzles_router
 from app.lab.routes.recordings import recordings_router
 from app.lab.routes.reference import reference_router
 from app.lab.routes.room_socket import socket_router
@@ -256,6 +257,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield reading_router(context)
     yield downloads_router(context)
     yield saved_work_router(context)
+    yield puzzles_router(context)
     yield progress_copy_router(context)
     yield imports_router(context)
     yield recordings_router(context)

@@ -20,6 +20,7 @@ from app.lab.routes.design_attacks import design_attacks_router
 from app.lab.routes.handbook import handbook_figures_router, handbook_router
 from app.lab.routes.pages import add_error_handlers
 from app.lab.routes.practice import practice_router
+from app.lab.routes.puzzles import puzzles_router
 from app.lab.routes.room_socket import socket_router
 from app.lab.routes.saved_work import saved_work_router
 from app.lab.routes.setups import setups_router
@@ -43,6 +44,7 @@ ROUTERS: Final[tuple[CreateRouter, ...]] = (
     api_router,
     downloads_router,
     saved_work_router,
+    puzzles_router,
     socket_router,
     practice_router,
     setups_router,

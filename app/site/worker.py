@@ -78,7 +78,7 @@ class Worker:
 
     async def _download_for(self, request: Message) -> None:
         """Download what a page or a trace needs. A saved room has its lesson's revision in the journal."""
-        writes_page = "/offline?" in request["url"] or request["url"] == "/api/saved-work"
+        writes_page = any(part in request["url"] for part in ("/offline?", "/puzzle-work?", "/api/saved-work"))
         if self._download is not None and (writes_page or '"trace"' in request["body"]):
             await self._download()
             packaged_index.cache_clear()

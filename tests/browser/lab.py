@@ -75,7 +75,7 @@ class Lab:
     def ready(self) -> None:
         """Wait until the cluster is drawn. Unlike `expect`, `wait_for` takes no page snapshot on each failed poll."""
         # A lesson step may show the logs, the inspector or a picture instead of the stage.
-        drawn = ':is(.node, .mx-row)[data-server="S1"], [data-main="inspector"] .insp-f, [data-picture]'
+        drawn = ':is(.node, .mx-row)[data-server], [data-main="inspector"] .insp-f, [data-picture]'
         self.page.locator(drawn).filter(visible=True).first.wait_for()
 
     def unfold(self, view: str) -> None:

@@ -149,6 +149,9 @@ class Pages(Texts):
     saved_points = Text("{points} of {possible} points")
     saved_attempts = Text("The file also has your answers to {count:problem|problems}.")
     saved_problem = Text("Problem: {percent}% of its points")
+    saved_puzzle_solved = Text("This run reaches the goal.")
+    saved_puzzle_unsolved = Text("This run doesn't reach the goal.")
+    saved_puzzle_use = Text("Hand in this file as is. A grader replays its run. To keep working, drop it on the lab.")
     saved_work_use = Text(
         "Hand in this file as is. To watch or continue the work, go to Orbital Raft's home page and press "
         "“Open a saved file”."

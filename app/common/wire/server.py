@@ -119,6 +119,7 @@ class Welcome(ServerFrame):
     `kept` the last position of each branch that is still valid; null means all of them. A run that an earlier version
     saved keeps its `edition` of the rules; new runs have the `newest_edition`. `is_played`: the servers are a student's
     program, so there is no trace to save. `has_notes`: the active branch has notes, which a later frame brings.
+    `has_puzzle`: a later frame brings a student's puzzle.
     """
 
     type: Literal["welcome"] = "welcome"
@@ -143,6 +144,7 @@ class Welcome(ServerFrame):
     newest_edition: int = EDITION
     is_played: bool = False
     has_notes: bool = False
+    has_puzzle: bool = False
     failed_test: FailedTest | None = OPTIONAL
 
 
@@ -862,6 +864,33 @@ class RunNotes(ServerFrame):
     notes: list[SentNote]
 
 
+class PuzzleStatus(ServerFrame):
+    """The room's puzzle, which begins at the position `start`. Without a `student`, the room is its author's.
+
+    `goal` is a condition, or the name of a goal with this `meaning`. The student's active `branch` has reached it at
+    `solved_at`, or has come close at `missing_at`, where `missing` says what it lacked. A `forbidden` move or a run
+    that `is_too_long` can't reach it any more. `best_branch` is the solved branch with the most notes.
+    """
+
+    type: Literal["puzzle"] = "puzzle"
+    task: str
+    goal: str
+    meaning: str
+    moves: list[str]
+    explain: str
+    points: int
+    explain_points: int
+    student: str
+    start: int
+    branch: str
+    best_branch: str | None
+    solved_at: int | None = None
+    missing: str = ""
+    missing_at: int | None = None
+    forbidden: str = ""
+    is_too_long: bool = False
+
+
 class Viewers(ServerFrame):
     """The number of viewers."""
 
@@ -923,6 +952,7 @@ AnyServerFrame = (
     | Goals
     | Question
     | RunNotes
+    | PuzzleStatus
     | Viewers
     | Heartbeat
     | Search

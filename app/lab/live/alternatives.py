@@ -105,12 +105,15 @@ async def copy_to_branch(room: Room, branch: Branch, key: Hashable, run: Run, po
         branching.activate(room, known)
         return
     room.check_steps(played.last_position - position)
+    records = [each for each in run.session.timeline.recorded(played) if each.position > position]
+    for record in records:
+        if record.intervention is not None:
+            room.puzzle.check_move(record.intervention)
     fork = branching.fork(room, branch, position, says=None)
-    for record in run.session.timeline.recorded(played):
-        if record.position > position:
-            await _advance(room, record.position - 1, record.time_us)
-            await run_directive(room, fork, record.intervention or Settle(record.count))
-            await room.give_way()
+    for record in records:
+        await _advance(room, record.position - 1, record.time_us)
+        await run_directive(room, fork, record.intervention or Settle(record.count))
+        await room.give_way()
     await _advance(room, played.last_position, played.now_us)
     room.answers.kept[key] = fork.id
 

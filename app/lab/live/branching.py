@@ -7,6 +7,7 @@ from typing import Final
 from app.common.errors import RequestError
 from app.common.texts import Errors, Legal, Parts
 from app.common.wire.server import Branches
+from app.lab.live.puzzle_rules import BRANCHES_FACTOR
 from app.lab.live.room import Room
 from app.lab.saving.records import BranchForked, BranchReopened, BranchSelected
 from raft_core.phrase import Text
@@ -59,6 +60,8 @@ def check_branches(room: Room) -> None:
     limit, visited = room.settings.max_branches, room.guide.visited if room.guide is not None else None
     if visited is not None and visited.skipping is not None:
         return
+    if room.puzzle.terms is not None:
+        limit *= BRANCHES_FACTOR
     if (
         len(room.broadcast.streams) - len(room.broadcast.replacements) - (visited.lab_branches if visited else 0)
         >= limit
@@ -92,6 +95,7 @@ def replace(room: Room, branch: Branch, position: int, time_us: int = 0) -> Bran
 
 
 def _create(room: Room, branch: Branch, position: int, *, replaces: bool = False, opens_step: bool = False) -> Branch:
+    room.puzzle.check_fork(position)
     room.log.mark(room.branch)
     new_branch = room.session.fork(branch, position)
     room.log.note(
@@ -115,6 +119,7 @@ def _activate(room: Room, branch: Branch, because: str | None) -> None:
     room.broadcast.active.flush()
     room.broadcast.active = room.broadcast.stream(branch.id)
     tell_branches(room, because)
+    room.tell_puzzle()
     if room.guide is not None:
         room.broadcast.post(room.guide.goals(branch), "goals", for_newcomers=True)
         for question in room.guide.enter(branch):

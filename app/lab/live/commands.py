@@ -229,6 +229,8 @@ async def intervene(room: Room, viewer: Viewer, frame: Intervene) -> ServerFrame
         branch = room.broadcast.stream(frame.branch).branch
         position = branch.last_position if frame.position is None else frame.position
         check_position(branch, position)
+        if isinstance(action, Intervention):
+            room.puzzle.check_move(action)
         refusal = _refusal(room, branch, position, action)
         if refusal is not None:
             room.metrics.interventions.labels("refused").inc()
@@ -267,6 +269,8 @@ async def _finish_gesture(room: Room, branch: Branch, lines: list[str]) -> int:
         except ScriptError:
             return count
         if not isinstance(action, Intervention) or action.refusal(room.session.world(branch)):
+            return count
+        if not room.puzzle.allows(action):
             return count
         await run_directive(room, branch, action)
     return len(lines)
@@ -352,6 +356,7 @@ async def _play_fixed_run(room: Room, viewer: Viewer, frame: Act, end: int) -> S
 async def _let_lab_move(room: Room, viewer: Viewer, branch: Branch, position: int | None, line: str) -> None:
     """Schedule the lab's moves. An example gets a branch of its own, so that the learner can return from it."""
     _check_rate(room, viewer)
+    room.puzzle.check_no_puzzle()
     check_question(room)
     async with room.writing():
         room.check_steps()
@@ -458,6 +463,7 @@ async def answer(room: Room, frame: Answer) -> ServerFrame:
 
 def find_break(room: Room, frame: FindBreak) -> ServerFrame:
     """Start searching for a schedule in which a rule variant violates a property."""
+    room.puzzle.check_no_puzzle()
     if room.search is not None and room.search.runs:
         says = Errors.searching_already()
         raise RequestError("searching", says, where=room.search.variant, legal=Legal.cancel_search())

@@ -25,11 +25,12 @@ WHO: Final = "learner"
 async def run_directive(room: Room, branch: Branch, action: Action, who: str = WHO) -> None:
     """Run one directive on the active branch. The caller must hold the write lock.
 
-    A refused directive changes nothing, and neither does a query.
+    A refused directive changes nothing, and neither does a query. Raises RequestError if a puzzle forbids the move.
     """
     session = room.session
     match action:
         case Intervention():
+            room.puzzle.check_move(action)
             await room.log.act(branch, DirectiveRun(branch=branch.id, directive=action.directive, who=who))
             done = session.intervene(branch, action, who)
             if isinstance(done, Step):

@@ -12,11 +12,13 @@ from app.common.errors import RequestError, as_sentence
 from app.common.wire.browser import DeleteNote, Intervene, MarkTargets, RenameRun, SaveNote
 from app.common.wire.server import Accepted, RunNotes, SentNote
 from app.lab.live.branching import check_position
+from app.lab.live.puzzle_rules import PUZZLE, PuzzleRefusals
 from app.lab.live.room import Room
 from app.lab.saving.records import NoteDeleted, RunAnnotated
 from raft_core.notes import MAX_TITLE, Notebook, NoteError, NoteProblems, asked_at, clean_targets, clean_text, make_note
 from raft_core.script import parse_directive
 from raft_core.script.notes import AddNote, Annotation, SetMarks, SetTitle, annotate
+from raft_core.script.puzzles import SetPuzzle
 from raft_core.session import Session
 from raft_core.sim.timeline import MAIN, Branch
 
@@ -67,10 +69,20 @@ def _write(room: Room, action: Annotation, branch: Branch, position: int, identi
     if room.owner is not None and isinstance(action, AddNote) and action.note.question:
         # Every viewer gets all notes, so a class would get the answer together with the question.
         raise NoteError(NoteProblems.question_in_class())
+    if isinstance(action, SetPuzzle):
+        _check_author(room, action)
     if set_notebook(room, annotate(room.session.notebook, action, branch, position, identity)):
         # A replay must reach the note's step before it reads the note.
         room.log.mark(room.branch)
         room.log.note(RunAnnotated(branch=branch.id, position=position, directive=action.directive, id=identity))
+
+
+def _check_author(room: Room, action: SetPuzzle) -> None:
+    """Raise RequestError unless a `puzzle` line is an author's, in their own sandbox."""
+    if room.puzzle.terms is not None or action.terms.student:
+        raise RequestError(PUZZLE, PuzzleRefusals.fixed_line())
+    if room.owner is not None or room.guide is not None or room.processes is not None:
+        raise RequestError(PUZZLE, PuzzleRefusals.not_here())
 
 
 def set_notebook(room: Room, notebook: Notebook) -> bool:
@@ -79,6 +91,7 @@ def set_notebook(room: Room, notebook: Notebook) -> bool:
         return False
     room.session.notebook = notebook
     room.tell(notes_frame(room.session), NOTES, for_newcomers=True)
+    room.tell_puzzle()
     return True
 
 
@@ -94,7 +107,11 @@ def redo_notes(room: Room, branch: Branch, record: RunAnnotated | NoteDeleted) -
 def notebook_records(notebook: Notebook) -> list[RunAnnotated]:
     """Return the records that restore a notebook."""
     actions = [SetTitle(notebook.title)] * bool(notebook.title) + [SetMarks(notebook.marks)] * bool(notebook.marks)
-    return [RunAnnotated(branch=MAIN, position=0, directive=action.directive) for action in actions] + [
+    records = [RunAnnotated(branch=MAIN, position=0, directive=action.directive) for action in actions]
+    if notebook.puzzle is not None:
+        line = SetPuzzle(notebook.puzzle).directive
+        records.append(RunAnnotated(branch=MAIN, position=notebook.puzzle_start, directive=line))
+    return records + [
         RunAnnotated(branch=each.branch, position=each.position, directive=AddNote(each.note).directive, id=each.id)
         for each in notebook.notes
     ]

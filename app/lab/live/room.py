@@ -42,6 +42,7 @@ from app.lab.live.analyses import Analyses
 from app.lab.live.broadcast import Broadcast
 from app.lab.live.guide import Guide
 from app.lab.live.playback_clock import Because, Ending, PlaybackClock
+from app.lab.live.puzzle_rules import PUZZLE, PuzzleRules
 from app.lab.live.recording import GiveWay, header_of, script_of, trace_in_slices
 from app.lab.live.shared_runs import SharedRuns
 from app.lab.live.turns import wait_for_turn
@@ -149,6 +150,7 @@ class Room:
         self.edition = scenario.edition
         self.broadcast = Broadcast(self.session)
         self.clock = PlaybackClock(self)
+        self.puzzle = PuzzleRules(self.session)
         self.guide = Guide(*lesson, self.session, words) if lesson is not None else None
         # A saved room keeps these names even if its lesson cannot be found, so that grades can report it as missing.
         self.lesson_name = self.guide.id if self.guide is not None else ""
@@ -242,6 +244,7 @@ class Room:
             edition=self.edition,
             is_played=self.processes is not None,
             has_notes=bool(self.session.notebook.on(self.branch)),
+            has_puzzle=self.puzzle.terms is not None,
             failed_test=self.failed_test,
         )
 
@@ -413,7 +416,29 @@ class Room:
         is_held = self.observe()
         if step.cause.intervention is not None:
             self._tell_intervention()
-        return is_held or stops
+        return self._reaches_goal(step) or is_held or stops
+
+    def _reaches_goal(self, step: Step) -> bool:
+        """Judge a step of a student's puzzle, and pause playback if it reaches the goal."""
+        if not self.puzzle.see(self.branch, step):
+            return False
+        self.tell_puzzle()
+        if is_reached := self.puzzle.referee(self.branch).play.solved_at == step.position:
+            self.clock.hold()
+        return is_reached
+
+    def solved_branch(self) -> Branch | None:
+        """Return the branch with the most notes that solves a student's puzzle, preferably the active one."""
+        branches = self.session.timeline.branches
+        hidden = {parent.id for each in self.broadcast.replacements if (parent := branches[each].parent) is not None}
+        return self.puzzle.best([self.branch, *(each for each in branches.values() if each.id not in hidden)])
+
+    def tell_puzzle(self) -> None:
+        """Send the puzzle, if there is one, and the verdict on the active branch to all viewers and to the owner."""
+        if (terms := self.session.notebook.puzzle) is not None:
+            frame = self.puzzle.frame(terms, self.branch, self.solved_branch(), self.words)
+            self.tell(frame, PUZZLE, for_newcomers=True)
+            self.notify_owner()
 
     def _has_stopping_point(self) -> bool:
         """Return whether a script, the lesson, an attack or a jump decides where the run stops, and no violation."""

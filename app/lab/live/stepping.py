@@ -1,7 +1,8 @@
 """Stepping past the end of a run, up to the next stop (`raft_core.analysis.facts.stops`).
 
 The way there is tried on a copy of the world first, so that the run stays as it is if nothing is left. With manual
-messages or timers, stepping also delivers messages and sends heartbeats, but it never starts an election.
+messages or timers, stepping also delivers messages and sends heartbeats, unless a puzzle forbids that. It never
+starts an election.
 """
 
 from __future__ import annotations
@@ -105,7 +106,7 @@ class _Search:
         """Try each leader's heartbeat, the newest leader's first."""
         for server in sorted(world.members(), key=lambda server: -server.node.current_term):
             heartbeat = ExpireHeartbeatTimer(server.id)
-            if heartbeat.refusal(world) is None:
+            if heartbeat.refusal(world) is None and self._room.puzzle.allows(heartbeat):
                 after = world.copy()
                 step = carry_out(after, heartbeat, self._room.branch.now_us)
                 if moves := await self._deliver(after):
@@ -115,6 +116,8 @@ class _Search:
     async def _try(self, start: World, pair: Pair, *, has_timers: bool) -> list[Move]:
         moves: list[Move] = []
         for move, before, step, world in _play(start, self._room.branch.now_us, pair, has_timers=has_timers):
+            if move is not None and not self._room.puzzle.allows(move):
+                return []
             moves.append(move)
             if is_stop(before, step, world, self._topic):
                 return moves

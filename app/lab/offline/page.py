@@ -48,6 +48,7 @@ WITHOUT_ROOM: Final = {
     "views/events/in_why_tab.js": "export const withEventList = (panel, send, create) => create(panel);",
     "room/jumps.js": "export const confirmJump = null; export const isGradedAlone = () => false;",
     "input/cluster_menus.js": "export const clusterMenu = () => null;",
+    "input/puzzle_menus.js": "export const kindMenu = null;",
     "lab/unwanted_requests.js": "export const createRequestCanceller = () => ({ update() {} });",
     "views/timing/timing.js": "export const createTiming = () => ({ update() {} });",
     "views/timeline/timing_offer.js": "export const createTimingOffer = () => ({ draw() {} });",

@@ -11,6 +11,7 @@ from app.common.languages import ENGLISH, Words
 from app.common.wire.server import Goal, Goals, Question, StepFigure
 from app.lab.live.answers import is_withheld
 from app.lab.live.notes import NOTES
+from app.lab.live.puzzle_rules import PUZZLE
 from app.lab.live.room import Room
 from app.learning.explain.causes import withholds_answers
 from app.learning.lessons import AnswerRefused, Answers, Lesson, Progress, Scenario
@@ -102,6 +103,7 @@ def recording_of_room(room: Room, shown: str, words: Words = ENGLISH) -> Recordi
     ]
     notices = {kind: notice.text for kind, notice in room.broadcast.notices.items() if notice.for_newcomers}
     notices.pop(NOTES, None)
+    notices.pop(PUZZLE, None)
     if verdict := room.reached_goals.get(shown):
         notices["goal_verdict"] = verdict.encode()
     lesson = None

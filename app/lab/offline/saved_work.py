@@ -10,6 +10,7 @@ skip.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import dataclass
 from typing import Final
 
 from app.common.errors import RequestError
@@ -25,9 +26,21 @@ from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.file_signature import digest_of_work, sign_work
 from app.learning.lessons import Lesson
 from app.learning.practice.saved_attempts import SavedAttempt, SavedExercise, check_attempts, write_attempts
+from raft_core.notes import PlacedNote, PuzzleTerms
 
 MAX_STEPS: Final = 1_000_000
 """The maximum number of simulation steps in all traces of a file."""
+BROWSER_ID: Final = "^[0-9a-z]{0,64}$"
+
+
+@dataclass(slots=True, frozen=True)
+class PuzzleWork:
+    """What the page says about a student's run of a puzzle."""
+
+    title: str
+    terms: PuzzleTerms
+    is_solved: bool
+    notes: Sequence[PlacedNote]
 
 
 def save_work(
@@ -77,6 +90,14 @@ def save_work(
     }
     page = standalone_page("offline/saved_work.html", words, recording, **values)
     return SavedWork(lesson=lesson.id, title=lesson.title, scenarios=scenarios, page=page)
+
+
+def save_puzzle_work(work: PuzzleWork, trace: str, browser: str, key: bytes | None, words: Words) -> str:
+    """Return the file with the trace of a student's puzzle."""
+    name = work.terms.student
+    recording = pack_work(name, browser, [trace], (), key)
+    values = {"name": name, "browser": browser, "title": work.title, "puzzle": work, "recording": recording}
+    return standalone_page("offline/saved_work.html", words, recording, **values)
 
 
 def pack_work(

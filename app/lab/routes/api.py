@@ -5,9 +5,10 @@ from __future__ import annotations
 import asyncio
 import contextlib
 from collections.abc import AsyncIterator, Awaitable, Callable
+from typing import Annotated
 from urllib.parse import quote
 
-from fastapi import APIRouter, Depends, Request, Response
+from fastapi import APIRouter, Depends, Query, Request, Response
 from starlette.responses import JSONResponse, PlainTextResponse
 
 from app.common.errors import RequestError
@@ -17,13 +18,17 @@ from app.common.texts import Errors, Legal
 from app.common.workers import Workers
 from app.lab.context import LabContext
 from app.lab.live.exporting import exported, kind_of
+from app.lab.live.notes import file_stem
 from app.lab.live.opening import OpenRoomRequest, open_room
 from app.lab.live.own_work import entries_to_hand_in
+from app.lab.live.puzzle_rules import PUZZLE, PuzzleRefusals
+from app.lab.live.puzzles import best_branch, is_solved
 from app.lab.live.recording import script_in_slices, sign
 from app.lab.live.room import Room
 from app.lab.live.shown_run import ShownRun, find_shown_run
 from app.lab.live.turns import wait_for_turn
 from app.lab.offline.rooms import RoomPages
+from app.lab.offline.saved_work import BROWSER_ID, PuzzleWork, save_puzzle_work
 from app.lab.routes.bodies import parse_body
 from app.learning.explain.rulebook import rulebook
 from app.learning.explain.sheet import demonstration_document, sheet_document
@@ -35,6 +40,7 @@ from raft_core.programs.transcript import log_of
 from raft_core.sim.timeline import Branch
 from raft_core.trace.record import Extras
 
+BrowserId = Annotated[str, Query(pattern=BROWSER_ID)]
 ROOM_BODIES = Legal.room_bodies(
     empty="{}", lesson='{"lesson": "..", "scenario": ".."}', script='{"script": ".."}', trace='{"trace": ".."}'
 )
@@ -178,6 +184,20 @@ def downloads_router(context: LabContext) -> APIRouter:
         entries = entries_to_hand_in(room)
         traces = [await _signed_trace_of(context, room, each.branch, each.extras) for each in entries]
         return JSONResponse({"traces": traces}, headers={"Cache-Control": "no-store"})
+
+    @router.get("/api/rooms/{room_id}/puzzle-work")
+    async def puzzle_work(request: Request, room_id: str, key: str = "", browser: BrowserId = "") -> Response:
+        """Download the file in which a student hands in their best run of a puzzle."""
+        room, _ = context.rooms.admit(room_id, key)
+        if (terms := room.puzzle.terms) is None:
+            raise RequestError(PUZZLE, PuzzleRefusals.no_puzzle(), where="room", status=409)
+        branch, notebook, signer = best_branch(room), room.session.notebook, context.signer
+        work = PuzzleWork(notebook.title, terms, is_solved(room), notebook.on(branch))
+        text = await _signed_trace_of(context, room, branch, Extras())
+        page = save_puzzle_work(
+            work, text, browser, signer.key if signer.signs_traces else None, context.words(request)
+        )
+        return _download(page, f"{file_stem(notebook, room.id, branch.id)}.html", "text/html")
 
     @router.get("/api/rooms/{room_id}/script")
     async def script(room_id: str, key: str = "", branch: str | None = None, preview: str = "") -> Response:

@@ -20,7 +20,7 @@ from app.common.http.rate_limits import JobLimit, address_of
 from app.common.texts import Errors, Legal
 from app.lab.context import LabContext
 from app.lab.live.opening import look_up_scenario
-from app.lab.offline.saved_work import save_work
+from app.lab.offline.saved_work import BROWSER_ID, save_work
 from app.lab.routes.bodies import parse_body
 from app.learning.judging.compile import assignment_of
 from app.learning.practice.saved_attempts import SavedAttempt
@@ -39,7 +39,7 @@ class SaveWorkRequest(BaseModel):
 
     traces: list[str] = Field(max_length=MAX_TRACES)
     name: str = Field("", max_length=80)
-    browser: str = Field("", pattern="^[0-9a-z]{0,64}$")
+    browser: str = Field("", pattern=BROWSER_ID)
     attempts: list[SavedAttempt] = Field(default_factory=list, max_length=MAX_ATTEMPTS)
     notes: str = Field("", max_length=MAX_NOTES)
 

@@ -22,7 +22,7 @@ import {
   socketUrl,
   takeSeat,
 } from "../room/session.js";
-import { at } from "../page/base.js";
+import { at, staticSite } from "../page/base.js";
 import { listenToLanguage } from "../page/language.js";
 import { listenToSignOut } from "../page/signed_out.js";
 import { offerLanguage } from "../room/reopening.js";
@@ -35,6 +35,7 @@ import { Socket } from "../room/socket.js";
 import { t } from "../words/translate.js";
 import { createStartLogs } from "../views/start_logs/start_logs.js";
 import { scenarioOf } from "../views/lesson/scenario.js";
+import { createLazyView } from "../views/lazy.js";
 import { showFailure, showNoRoom } from "../views/no_room.js";
 
 /**
@@ -47,6 +48,32 @@ async function watchLesson(lesson) {
 }
 
 const loadWorkDialogs = () => import("../room/work_dialogs.js");
+
+/**
+ * Offer the work on a lesson or a puzzle as a file.
+ * @param {Lab} lab
+ * @param {Seat} seat
+ */
+const saveWork = async (lab, seat) =>
+  lab.uiState.puzzle
+    ? await (await import("../room/actions/puzzle.js")).savePuzzleWork(lab, seat)
+    : await (await loadWorkDialogs()).saveFromLab(lab, seat);
+
+/** @type {import("../lab/puzzle/make.js").PuzzleUse[]} */
+const PUZZLE_USES = [];
+
+/**
+ * Create a view that loads the panel of a puzzle once the room has one.
+ * @param {() => Lab} getLab
+ * @param {Seat} seat
+ * @returns {import("../types/view.js").View}
+ */
+function createPuzzleView(getLab, seat) {
+  const panel = createLazyView(async () =>
+    await (await import("../lab/puzzle/panel.js")).createPuzzlePanel(landmark("lesson"), getLab(), seat)
+  );
+  return { update: (vm) => void ((vm.puzzle || vm.isSolution) && !vm.lesson && vm.state && panel.update(vm)) };
+}
 
 /** The step that the address has asked for. The lesson removes it from there. */
 const requestedStep = new URLSearchParams(location.search).get("step");
@@ -153,11 +180,13 @@ const roomOf = (seat, attending) => (lab, listeners) => {
       open,
       openLog,
       openChallenge,
-      saveWork: attending?.saveWork ?? (async (lab) => await (await loadWorkDialogs()).saveFromLab(lab, seat)),
+      saveWork: attending?.saveWork ?? ((lab) => saveWork(lab, seat)),
       openWork: async (file, failed) =>
         await (await loadWorkDialogs()).showWorkFile(file, failed, (says) => lab.notify({ says })),
       playHarm: async (lab, variant) => await (await import("../practice/show_me.js")).showHarm(lab, variant),
       addToLecture: async (lab) => await (await import("../teaching/lectures/add_example.js")).addToLecture(lab),
+      makePuzzle: async (lab) =>
+        await (await import("../lab/puzzle/make.js")).showPuzzleDialog(lab, staticSite() ? [] : PUZZLE_USES),
       beginAnew: attending?.beginAnew ?? beginAnew,
     },
   };
@@ -189,7 +218,11 @@ async function start() {
     const views = attending?.views ??
       [demonstration, startLogs, ...judges, ...examples].filter((view) => view !== null);
     /** @type {Lab} */
-    const lab = openLab(roomOf(seat, attending), null, views);
+    const lab = openLab(
+      roomOf(seat, attending),
+      null,
+      demonstration ? views : [...views, createPuzzleView(() => lab, seat)],
+    );
     startLogs?.mount();
     demonstration?.begin(lab);
     attending?.begin(lab);

@@ -1,8 +1,9 @@
 // Entry point of the lab in which a puzzle is played. practice/fields/moves.js opens it in a frame, and owns its room.
 
-import { isMove } from "../input/gestures.js";
+import { objectionTo } from "../input/gestures.js";
 import { landmark } from "../lab/main.js";
 import { at } from "../page/base.js";
+import { limitsOf } from "../state/view_model.js";
 import { t } from "../words/translate.js";
 import { openCompactLab } from "./compact_lab.js";
 import { createPuzzleBar } from "./puzzle_bar.js";
@@ -94,10 +95,10 @@ class PuzzleLab {
    * @param {string} text
    */
   #objection(text) {
-    const { start, field: { verbs, limit } } = this.#host;
-    const { live, target } = this.#lab.playhead;
-    if (!isMove(text, verbs) || (!live && target < start)) return t("This puzzle doesn't allow that move.");
-    return this.#countMoves() >= limit ? t("No moves left. Undo one or start again.") : null;
+    const { uiState, playhead: { live, target } } = this.#lab;
+    const isSpent = this.#countMoves() >= this.#host.field.limit;
+    return objectionTo(limitsOf(uiState), text, live ? Infinity : target) ??
+      (isSpent ? t("No moves left. Undo one or start again.") : null);
   }
 
   /** Count the moves up to the position on screen. */

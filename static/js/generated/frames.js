@@ -127,6 +127,7 @@
  * `kept` the last position of each branch that is still valid; null means all of them. A run that an earlier version
  * saved keeps its `edition` of the rules; new runs have the `newest_edition`. `is_played`: the servers are a student's
  * program, so there is no trace to save. `has_notes`: the active branch has notes, which a later frame brings.
+ * `has_puzzle`: a later frame brings a student's puzzle.
  * @typedef {object} Welcome
  * @property {string} room
  * @property {"control"|"watch"} role
@@ -149,6 +150,7 @@
  * @property {number} newest_edition
  * @property {boolean} is_played
  * @property {boolean} has_notes
+ * @property {boolean} has_puzzle
  * @property {FailedTest|null} [failed_test]
  */
 
@@ -830,6 +832,31 @@
  */
 
 /**
+ * The room's puzzle, which begins at the position `start`. Without a `student`, the room is its author's.
+ *
+ * `goal` is a condition, or the name of a goal with this `meaning`. The student's active `branch` has reached it at
+ * `solved_at`, or has come close at `missing_at`, where `missing` says what it lacked. A `forbidden` move or a run
+ * that `is_too_long` can't reach it any more. `best_branch` is the solved branch with the most notes.
+ * @typedef {object} PuzzleStatus
+ * @property {string} task
+ * @property {string} goal
+ * @property {string} meaning
+ * @property {string[]} moves
+ * @property {string} explain
+ * @property {number} points
+ * @property {number} explain_points
+ * @property {string} student
+ * @property {number} start
+ * @property {string} branch
+ * @property {string|null} best_branch
+ * @property {number|null} solved_at
+ * @property {string} missing
+ * @property {number|null} missing_at
+ * @property {string} forbidden
+ * @property {boolean} is_too_long
+ */
+
+/**
  * The number of viewers.
  * @typedef {object} Viewers
  * @property {number} count
@@ -888,6 +915,7 @@
  *   ({type: "goals"} & Goals) |
  *   ({type: "question"} & Question) |
  *   ({type: "notes"} & RunNotes) |
+ *   ({type: "puzzle"} & PuzzleStatus) |
  *   ({type: "viewers"} & Viewers) |
  *   ({type: "heartbeat"} & Heartbeat) |
  *   ({type: "search"} & Search)
@@ -895,7 +923,7 @@
  */
 
 /** The types of the frames that the server sends. */
-export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "decision", "other_run", "alternative", "diagnosis", "goal_verdict", "timing", "near_miss", "goals", "question", "notes", "viewers", "heartbeat", "search"]);
+export const KNOWN = new Set(["welcome", "keyframe", "steps", "branches", "pace", "standing", "accepted", "refused", "error", "why", "decision", "other_run", "alternative", "diagnosis", "goal_verdict", "timing", "near_miss", "goals", "question", "notes", "puzzle", "viewers", "heartbeat", "search"]);
 
 /**
  * A frame from the browser, before the socket adds `request`.

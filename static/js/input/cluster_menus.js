@@ -8,6 +8,7 @@ import { freeNames, leaderToAsk, membershipStatus } from "../raft/members.js";
 import { isFreePlay } from "../state/view_model.js";
 import { list } from "../words/punctuation.js";
 import { t, tc } from "../words/translate.js";
+import { isOffered } from "./gestures.js";
 import { allowedItems, itemByShortcut } from "./menus.js";
 import { describeLeftRunning, serversToShutDown, shutsDownByDefault, withShutdown } from "./removal.js";
 import { whyNoReconfiguration } from "./server_menu.js";
@@ -67,7 +68,10 @@ function seatMenu(vm, state) {
   const why = whyNoReconfiguration(state);
   /** @type {Item[]} */
   const additions = [
-    ...freeNames(state).slice(0, 1).flatMap((id) => [
+    // A puzzle may ask for a server by name.
+    ...freeNames(state).filter((id, at) => at === 0 || `${vm.puzzle?.task} ${vm.puzzle?.goal}`.includes(id)).flatMap((
+      id,
+    ) => [
       { icon: "plus", says: t("Add {id} as a voter", { id }), key: "", script: `add ${id}`, why },
       { icon: "plus", says: t("Add {id} as a learner", { id }), key: "", script: `add ${id} as=learner`, why },
     ]),
@@ -87,7 +91,7 @@ function seatMenu(vm, state) {
     note: "",
     hint: additions.length === 0 ? t("There are already nine servers") : why ??
       t("A voter counts immediately. A learner catches up first and can't vote until you promote it (diss. 4.2.1)."),
-    tip: isFreePlay(vm) ? t("To remove a server, click it.") : "",
+    tip: isFreePlay(vm) && isOffered(vm, "remove S1") ? t("To remove a server, click it.") : "",
     groups: [additions, [joint]],
   };
 }

@@ -160,10 +160,11 @@ function beginnings(lines) {
 /**
  * @param {string} typed
  * @param {State} state
+ * @param {(line: string) => boolean} [isOffered]
  * @returns {Completion[]}
  */
-export function completions(typed, state) {
-  const lines = everyLine(state);
+export function completions(typed, state, isOffered = () => true) {
+  const lines = everyLine(state).filter(({ line }) => isOffered(line));
   const begun = typed.trimStart().toLowerCase();
   if (!begun.includes(" ")) {
     const verbs = beginnings(lines).filter(({ line }) => line.startsWith(begun));

@@ -1,6 +1,9 @@
-// Decides which actions the user may take on the stage. A puzzle limits them by verb, and a lesson step by kind.
+// Decides which actions the user may take on the stage. A puzzle or a lesson step may limit them.
 
 /** @import { Gesture, ViewModel } from "../types/view.js" */
+
+import { kindsOf } from "../raft/puzzles.js";
+import { t } from "../words/translate.js";
 
 /**
  * The kind of each verb of Raft script.
@@ -39,14 +42,29 @@ export function isMove(script, verbs) {
 
 /**
  * Return whether the puzzle or lesson step offers a script.
- * @param {Pick<ViewModel, "verbs"|"gestures"|"recorded">} vm
+ * @param {Pick<ViewModel, "verbs"|"puzzle"|"gestures"|"recorded">} vm
  * @param {string} script
  */
-export function isOffered({ verbs, gestures, recorded }, script) {
+export function isOffered({ verbs, puzzle, gestures, recorded }, script) {
   if (recorded) return false;
   if (verbs) return isMove(script, verbs);
+  if (puzzle) return kindsOf(script).every((kind) => puzzle.moves.includes(kind));
   const [verb] = script.split(" ");
   return !gestures || gestures.some((kind) => (VERBS[kind] ?? [kind]).includes(verb));
+}
+
+/**
+ * Return why a puzzle refuses a script at a position, or null if it doesn't.
+ * @param {Pick<ViewModel, "verbs"|"puzzle"|"setUpEnd">} vm
+ * @param {string} script
+ * @param {number} position
+ */
+export function objectionTo({ verbs, puzzle, setUpEnd = 0 }, script, position) {
+  if (!verbs && !puzzle) return null;
+  if (!isOffered({ verbs, puzzle }, script)) return t("This puzzle doesn't allow that move.");
+  return position < setUpEnd && kindsOf(script).length > 0
+    ? t("That's before the puzzle's start. You can look at it but not change it.")
+    : null;
 }
 
 /**
@@ -55,7 +73,8 @@ export function isOffered({ verbs, gestures, recorded }, script) {
  * @param {ViewModel} vm
  */
 export const offersRequests = (vm) =>
-  isOffered(vm, "client c1 get x") && (vm.shown?.has("inspector") ?? true) && !vm.verbs &&
+  ["index", "local", "lease"].some((how) => isOffered(vm, `client c1 get x read=${how}`)) &&
+  (vm.shown?.has("inspector") ?? true) && !vm.verbs &&
   !vm.layout?.folded.includes("clients");
 
 /**

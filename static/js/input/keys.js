@@ -153,16 +153,17 @@ function middleOf(selection) {
 }
 
 /**
- * Select a server by its number key, in ring order.
+ * Select the server whose name has a key's number.
  * @param {Lab} lab
  * @param {string} key
  * @returns {Action|null}
  */
 function pickServer(lab, key) {
   const { store, playhead } = lab;
-  const ids = Object.keys(store.stateAt(playhead.branch, playhead.position)?.servers ?? {});
-  const id = ids[Number(key) - 1];
-  return id ? { type: "select", selection: { kind: "server", id } } : null;
+  const id = `S${key}`;
+  return store.stateAt(playhead.branch, playhead.position)?.servers[id]
+    ? { type: "select", selection: { kind: "server", id } }
+    : null;
 }
 
 /** @param {Lab} lab */

@@ -75,6 +75,12 @@ const exampleScript = (prompt) =>
     : prompt.presets[0].script;
 
 /**
+ * Return an item's script, or one that its prompt could send.
+ * @param {Item} item
+ */
+export const scriptOfItem = ({ script, prompt }) => script ?? (prompt ? exampleScript(prompt) : "");
+
+/**
  * Remove the items that the recording, puzzle or lesson step does not offer.
  * @param {Menu|null} menu
  * @param {ViewModel} vm
@@ -82,8 +88,7 @@ const exampleScript = (prompt) =>
  */
 export function allowedItems(menu, vm) {
   /** @param {Item} item */
-  const isAllowed = ({ script, prompt, action }) =>
-    action ? !vm.verbs : isOffered(vm, script ?? (prompt ? exampleScript(prompt) : ""));
+  const isAllowed = (item) => item.action ? !vm.verbs : isOffered(vm, scriptOfItem(item));
   const groups = menu?.groups.map((group) => group.filter(isAllowed)).filter(({ length }) => length > 0) ?? [];
   if (!menu || groups.length === 0) return null;
   const quick = menu.quick?.filter(isAllowed);

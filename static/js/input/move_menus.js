@@ -239,19 +239,23 @@ export const isDirect = (move) => /^(write|read|reconnect|wait|oldest)/.test(mov
 export const moveItems = (move, vm) => vm.state ? ITEMS[move](vm, vm.state).filter(({ why }) => !why) : [];
 
 /**
+ * Return a menu of moves, which says so if there are none.
+ * @param {string} title
+ * @param {Item[]} items
+ * @returns {Menu}
+ */
+export function listMenu(title, items, note = "", icon = "dots") {
+  const says = t("There are none right now");
+  return { title, name: "", note, groups: [items.length > 0 ? items : [{ icon, says, key: "", why: says }]] };
+}
+
+/**
  * @param {Move} move
  * @param {ViewModel} vm
  * @returns {Menu|null}
  */
 export function moveMenu(move, vm) {
   if (!vm.state) return null;
-  const items = ITEMS[move](vm, vm.state);
-  const none = {
-    icon: MOVE_ICONS[move],
-    says: t("There are none right now"),
-    key: "",
-    why: t("There are none right now"),
-  };
   const note = move === "delay" ? tc("delay", "by {time}", { time: longestTimeout(vm.state) }) : "";
-  return { title: MOVE_LABELS[move], name: "", note, groups: [items.length > 0 ? items : [none]] };
+  return listMenu(MOVE_LABELS[move], ITEMS[move](vm, vm.state), note, MOVE_ICONS[move]);
 }

@@ -9,6 +9,7 @@ import { disruptsIfRemoved } from "../raft/members.js";
 import { isFreePlay } from "../state/view_model.js";
 import { list } from "../words/punctuation.js";
 import { t } from "../words/translate.js";
+import { isOffered } from "./gestures.js";
 
 /**
  * Return whether removed servers are shut down by default. The harm of a changed rule often needs them to keep running.
@@ -25,7 +26,8 @@ export const withShutdown = (script) => `${script} then=shutdown`;
  * @param {ViewModel} vm
  * @param {State} state
  */
-export const serversToShutDown = (removed, vm, state) => removed.filter((id) => isFreePlay(vm) && state.servers[id].up);
+export const serversToShutDown = (removed, vm, state) =>
+  removed.filter((id) => isFreePlay(vm) && isOffered(vm, `crash ${id}`) && state.servers[id].up);
 
 /**
  * Say what to expect if removed servers keep running.

@@ -29,7 +29,9 @@ export async function readWorkFile(page) {
     const files = lines.filter((line) => line.startsWith('{"type":"file"')).map((line) => JSON.parse(line));
     const traces = files.flatMap(({ format, text }) => format === "trace" ? String(text) : []);
     const welcome = JSON.parse(lines.find((line) => line.startsWith('{"type":"welcome"')) ?? "{}");
-    const shown = files.find(({ format, branch }) => format === "trace" && branch === welcome.branch);
+    // Saved work has no welcome. If its only trace belongs to no lesson, it is the run of a puzzle.
+    const isPuzzle = traces.length === 1 && !JSON.parse(traces[0].split("\n", 1)[0]).lesson;
+    const shown = files.find(({ format, branch }) => format === "trace" && (isPuzzle || branch === welcome.branch));
     return {
       name,
       traces,

@@ -95,7 +95,9 @@ export function createChallengeJudge(getLab) {
   return {
     update(vm) {
       const [lab, { state, origin }] = [getLab(), vm];
-      const [first = ""] = isFreePlay(vm) && !vm.inAssignment && !vm.played ? origin?.settings.variant ?? [] : [];
+      const [first = ""] = isFreePlay(vm) && !vm.inAssignment && !vm.played && !vm.puzzle
+        ? origin?.settings.variant ?? []
+        : [];
       const variant = state?.settings.variant.includes(first) ? first : "";
       if (variant !== wanted) {
         [wanted, loaded] = [variant, null];

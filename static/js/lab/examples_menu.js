@@ -98,7 +98,8 @@ export function createExamplesMenu(top, send) {
     update(vm) {
       title = vm.exampleTitle ?? "";
       const isEmpty = !hasExamples && !title && !vm.notes?.length && vm.edge.position === 0;
-      const isHidden = isEmpty || !vm.state || !mayAnnotate(vm) || Boolean(vm.lesson || vm.projector || vm.challenge);
+      const isHidden = isEmpty || !vm.state || !mayAnnotate(vm) ||
+        Boolean(vm.lesson || vm.puzzle || vm.projector || vm.challenge);
       if (node.hidden !== isHidden) node.hidden = isHidden;
     },
   };

@@ -299,6 +299,7 @@ export function createSend(lab) {
     save_work: () => void lab.source.pageActions?.saveWork(lab),
     open_work: ({ file, failed }) => void lab.source.pageActions?.openWork(file, failed),
     add_to_lecture: () => void lab.source.pageActions?.addToLecture(lab),
+    make_puzzle: () => void lab.source.pageActions?.makePuzzle(lab),
     begin_anew: () => lab.source.pageActions?.beginAnew(),
     pick_file: () => lab.source.pageActions?.pickFile(lab.send),
     open: ({ wanted, failed }) => void lab.source.pageActions?.open(wanted, failed),

@@ -98,9 +98,9 @@ export function createExampleKeeper(getLab, seat) {
   /** @type {ReturnType<typeof setTimeout>|undefined} */
   let timer;
   return {
-    update({ lesson, branch, edge, playing, movedAt }) {
+    update({ lesson, puzzle, branch, edge, playing, movedAt }) {
       const { notebook, isAuthor } = getLab().uiState;
-      if (!notebook || lesson || !(isAuthor || isListed)) return;
+      if (!notebook || lesson || puzzle || !(isAuthor || isListed)) return;
       const inputs = [notebook, branch, movedAt, playing || edge.position];
       if (inputs.every((input, at) => input === kept[at])) return;
       kept = inputs;

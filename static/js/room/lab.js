@@ -44,6 +44,7 @@
  *   implementation
  * @property {(lab: Lab) => Promise<void>} saveWork
  * @property {(lab: Lab) => Promise<void>} addToLecture
+ * @property {(lab: Lab) => Promise<void>} makePuzzle
  * @property {(file: {name: string, traces: string[]}, failed: (says: string) => void) => Promise<void>} openWork
  * @property {(lab: Lab, variant: string) => Promise<void>} openChallenge
  * @property {(lab: Lab, variant: string) => Promise<void>} playHarm

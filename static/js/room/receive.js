@@ -403,6 +403,7 @@ export function createReceive(lab) {
     // The socket keeps heartbeats to itself.
     heartbeat: () => {},
     notes: (frame) => receiveNotes(lab, frame),
+    puzzle: (frame) => void (uiState.puzzle = frame),
     viewers: (frame) => void (uiState.viewers = frame.count),
     search: (frame) => searched(lab, frame),
   };

@@ -59,7 +59,7 @@ export function parseLessonQuery(search) {
 }
 
 /**
- * Create a room for a lesson, a script, a trace or the sandbox.
+ * Create a room for a lesson, a script, a trace or the sandbox. A puzzle's handout first asks for the student's name.
  * @param {Record<string, unknown>} wanted
  * @returns {Promise<Seat>}
  * @throws {NoRoom} with the server's reason
@@ -73,6 +73,12 @@ export async function openRoom(wanted) {
     throw new NoRoom(t("The server can't be reached."));
   });
   const body = await answer.json().catch(() => ({}));
+  if (body.code === "needs_name") {
+    const { openHandout } = await import("./puzzle_attempts.js");
+    const seat = await openHandout({ ...body.puzzle, script: wanted.script }, openRoom);
+    if (seat) return seat;
+    throw new NoRoom(body.says, false, { href: location.href, says: t("Try again") });
+  }
   if (!answer.ok) {
     throw new NoRoom(
       body.says ?? body.detail ?? t("The server answered {status}.", { status: answer.status }),

@@ -50,7 +50,9 @@ export async function copyLink(lab) {
       }),
     });
   }
-  const says = isExample
+  const says = lab.uiState.puzzle?.student === ""
+    ? t("Link copied. It contains the puzzle's solution, so don't give it to students.")
+    : isExample
     ? t("Link copied. It opens this example at its beginning.")
     : t("Link copied. It opens this run at event {at}.", { at: count(position) });
   await copy(lab, link, says);

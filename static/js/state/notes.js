@@ -102,7 +102,7 @@ export function notesModel(store, { branch, position, live, replaying }, uiState
     draft,
     isMarking,
     givenAnswers,
-    hasLeftExample: left,
+    hasLeftExample: left && !uiState.puzzle?.student,
     hidesLater: !uiState.isAuthor && notes.some((note) => note.question && note.position > position),
   };
 }

@@ -70,8 +70,9 @@ export const previewedEnd = (timing, branch) =>
  * @param {ViewModel} vm
  * @param {Step|null|undefined} step
  */
-export function mayMove({ recorded, played, lesson, questions, verbs, held, began = [], isComplete }, step) {
+export function mayMove({ recorded, played, lesson, questions, verbs, puzzle, held, began = [], isComplete }, step) {
   if (recorded || played || verbs || held || !step?.action || step.action.kind === "rule") return false;
+  if (puzzle && step.position <= puzzle.start) return false;
   const steps = /** @type {{steps: {question: string|null}[]}|undefined} */ (lesson?.scenario)?.steps ?? [];
   const coming = isComplete ? [] : steps.slice(Math.max(0, began.length - 1));
   return !coming.some(({ question }) => question && (questions?.get(question)?.state ?? "open") === "open");

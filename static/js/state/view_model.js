@@ -116,6 +116,8 @@ import { speedAfter } from "./pacing.js";
  * @property {number} seen the highest position shown so far
  * @property {import("../types/view.js").InAssignment|null} [inAssignment]
  * @property {ViewModel["verbs"]} [verbs]
+ * @property {import("../generated/frames.js").PuzzleStatus} [puzzle] a student's or an author's
+ * @property {(vm: ViewModel) => unknown} [puzzleControls] draws what replaces a puzzle's *Save my work*
  * @property {number} [setUpEnd]
  * @property {boolean} [prefersTerms]
  */
@@ -226,12 +228,21 @@ export const mayAnnotate = ({ role, verbs, standing, otherRun, timing }) =>
   role === "control" && !verbs && !standing && !otherRun?.isShown && !timing && !isCompactLab();
 
 /**
- * Return whether the run is the user's own work on a lesson, which they can save as a file.
- * @param {Partial<Pick<ViewModel, "lesson"|"role"|"recorded"|"replay"|"inAssignment">>} vm
+ * Return whether the run is the user's own work on a lesson or a puzzle, which they can save as a file.
+ * @param {Partial<Pick<ViewModel, "lesson"|"puzzle"|"role"|"recorded"|"replay"|"inAssignment">>} vm
  */
-export const maySaveWork = ({ lesson, role, recorded, replay, inAssignment }) =>
-  Boolean(lesson && role === "control" && !recorded && !replay && (!inAssignment || inAssignment.savesWork)) &&
+export const maySaveWork = ({ lesson, puzzle, role, recorded, replay, inAssignment }) =>
+  Boolean(
+    (puzzle || (lesson && !replay)) && role === "control" && !recorded && (!inAssignment || inAssignment.savesWork),
+  ) &&
   !globalThis.document?.body.dataset.inEditor;
+
+/**
+ * Return the fields of the view model that limit the moves of a student who solves a puzzle.
+ * @param {UiState} uiState
+ */
+export const limitsOf = ({ verbs, puzzle, setUpEnd }) =>
+  puzzle?.student ? { verbs, puzzle, setUpEnd: puzzle.start } : { verbs, puzzle: undefined, setUpEnd };
 
 /**
  * Return the question that blocks playback. A design question only blocks its own branch.
@@ -418,8 +429,8 @@ export function viewModel(store, playhead, uiState, at_ms) {
     projector: uiState.projector,
     viewers: uiState.viewers,
     inAssignment: uiState.inAssignment,
-    verbs: uiState.verbs,
-    setUpEnd: uiState.setUpEnd,
+    ...limitsOf(uiState),
+    isSolution: Boolean(uiState.puzzle && !uiState.puzzle.student),
     prefersTerms: uiState.prefersTerms,
     behind: playhead.live || playhead.isHeldBack ? 0 : Math.max(0, edge.position - uiState.seen),
   };

@@ -23,7 +23,7 @@
  * The target of a context menu: a selectable object, a network partition such as "S1,S5", a client, the whole cluster,
  * or a puzzle's move.
  * @typedef {Selection|{kind: "region"|"client", id: string}|{kind: "cluster", id: ClusterMenu}|
- *   {kind: "move", id: Move}} MenuTarget
+ *   {kind: "move", id: Move} | {kind: "allowed", id: import("../generated/moves.js").MoveKind}} MenuTarget
  */
 
 /**
@@ -261,6 +261,8 @@
  * @property {number} viewers
  * @property {InAssignment|null} [inAssignment]
  * @property {readonly Move[]} [verbs] in a puzzle, the only actions that menus offer
+ * @property {import("../generated/frames.js").PuzzleStatus} [puzzle] the puzzle that a student solves in the whole lab
+ * @property {boolean} [isSolution] whether the run is an author's solution of their puzzle
  * @property {boolean} [listsEvents] whether the lesson's step asks for the list *What happened*
  * @property {number} [setUpEnd] in a puzzle or a demonstration, the position up to which steps only set the scene
  * @property {boolean} [prefersTerms] whether the logs leave out their commands instead of scrolling
@@ -361,7 +363,7 @@
  *   {type: "open_timing", position: number, subject?: number|null, isRemoved?: boolean, isPredicting?: boolean} |
  *   {type: "move_action", move: import("../state/timing.js").Move, keeps?: boolean} | {type: "close_timing"} |
  *   {type: "show_kept_run", move: import("../state/timing.js").Move} | {type: "reveal_bands"} | {type: "play_moved_run"} |
- *   {type: "cancel_search"} | {type: "show_moment", branch: string, position: number} |
+ *   {type: "make_puzzle"} | {type: "cancel_search"} | {type: "show_moment", branch: string, position: number} |
  *   {type: "watch_again", from: number, to: number} |
  *   {type: "watch_harm"|"start_challenge", variant: string} | {type: "play_branch", branch: string, position: number} |
  *   {type: "show_break", branch: string, position: number}

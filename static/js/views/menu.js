@@ -5,8 +5,10 @@
 /** @import { AnyPrompt, Checklist, Choice, Item, Menu, Prompt } from "../input/menus.js" */
 
 import { clusterMenu } from "../input/cluster_menus.js";
+import { isOffered } from "../input/gestures.js";
 import { matchesShortcut, menuFor } from "../input/menus.js";
 import { moveMenu } from "../input/move_menus.js";
+import { kindMenu } from "../input/puzzle_menus.js";
 import { windowIs } from "../page/window.js";
 import { joinOneSide } from "../raft/partitions.js";
 import { isFreePlay } from "../state/view_model.js";
@@ -27,6 +29,7 @@ const MAX_CARD_ITEMS = 6;
  */
 function menuOf(target, vm) {
   if (target.kind === "cluster") return clusterMenu(target.id, vm);
+  if (target.kind === "allowed") return kindMenu(target.id, vm);
   return target.kind === "move" ? moveMenu(target.id, vm) : menuFor(target, vm);
 }
 
@@ -353,7 +356,7 @@ class ActionMenu {
   #run(script) {
     const vm = this.#last;
     // In a lesson or a puzzle, the menu does exactly what the script's line does.
-    const text = vm?.state && isFreePlay(vm) ? joinOneSide(vm.state, script) : script;
+    const text = vm?.state && isFreePlay(vm) && isOffered(vm, "cut S1-S2") ? joinOneSide(vm.state, script) : script;
     this.#act({ type: "directive", text, at: this.#shown?.at });
   }
 

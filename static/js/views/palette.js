@@ -4,6 +4,7 @@
 /** @import { Send, ViewModel } from "../types/view.js" */
 
 import { completions, PAGE_WORDS } from "../input/completions.js";
+import { isOffered } from "../input/gestures.js";
 import { seconds } from "../words/numbers.js";
 import { t } from "../words/translate.js";
 import { html, live, mount, render } from "../page/html.js";
@@ -29,7 +30,8 @@ export function createPalette(root, send) {
   /** @param {string} text */
   function type(text) {
     [typed, picked] = [text, 0];
-    offers = last?.state ? completions(text, last.state).slice(0, MAX_COMPLETIONS) : [];
+    const { state, puzzle } = last ?? {};
+    offers = state ? completions(text, state, (line) => isOffered({ puzzle }, line)).slice(0, MAX_COMPLETIONS) : [];
     draw();
   }
 

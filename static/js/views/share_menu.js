@@ -55,7 +55,7 @@ export function createShareMenu(button, send, current) {
   /** @param {boolean} isUnfolded whether to list the formats that few users need */
   function fill(isUnfolded) {
     const vm = current();
-    const { edge, recorded, played, lesson, inAssignment, isPreview } = vm ? withOtherRun(vm) : {};
+    const { edge, recorded, played, lesson, inAssignment, isPreview, puzzle, isSolution } = vm ? withOtherRun(vm) : {};
     // A file opens in another room, which would take the user out of a lesson or a class.
     const opensFiles = !recorded && !lesson && !inAssignment;
     const isSimulated = !recorded && !played;
@@ -69,9 +69,14 @@ export function createShareMenu(button, send, current) {
         t("More formats…")
       }</span></li>`;
     // Only a presenter adds a run from a class or a lesson.
-    const isOwnRun = vm?.role === "control" && (inAssignment ? inAssignment.hasSlide : !lesson);
+    const isOwnRun = vm?.role === "control" && (inAssignment ? inAssignment.hasSlide : !lesson) && !puzzle;
     const addsToLecture = isOwnRun && isSimulated && !isPreview && !staticSite() && !document.body.dataset.inEditor;
-    const linkLabel = vm?.notes?.length && !isPreview
+    const makesPuzzle = isOwnRun && isSimulated && !isPreview && !inAssignment && !document.body.dataset.inEditor;
+    const puzzleLabel = isSolution ? t("Share the puzzle with students…") : t("Make a puzzle…");
+    const puzzleItem = makesPuzzle && item("flag", puzzleLabel, { type: "make_puzzle" });
+    const linkLabel = isSolution
+      ? t("Copy a link with the solution")
+      : vm?.notes?.length && !isPreview
       ? t("Copy a link to this example")
       : t("Copy a link to this moment");
     const content = html`
@@ -79,11 +84,16 @@ export function createShareMenu(button, send, current) {
         <b>${t("Save or share")}</b>
         <span class="faint">${isPreview ? t("This preview") : t("{n:step|steps}", { n: edge?.position ?? 0 })}</span>
       </p>
+      ${isSolution && html`
+        <ul role="none">${puzzleItem}</ul>
+        <p class="menu-note warns">${t("Everything below contains the solution.")}</p>
+      `}
       <ul role="none">
         ${savesWork && item("download", t("Save my work…"), { type: "save_work" }, ".html")}
         ${!recorded && item("camera", t("Save a picture…"), { type: "save_picture" })}
         ${!recorded && item("link", linkLabel, { type: "copy_link" })}
         ${addsToLecture && item("users", t("Add to a lecture…"), { type: "add_to_lecture" })}
+        ${!isSolution && puzzleItem}
         ${isSimulated && item("cast", t("Embed in a page or slides…"), { type: "embed" })}
         ${listed.map(download)}
       </ul>

@@ -40,12 +40,15 @@ export function createTabBar(root, send) {
       const tab = vm.tab === "compare" ? "state" : vm.tab;
       if (shown !== "lesson" && shown !== "logs" && tab !== shown) showPanel(tab);
       const current = document.body.dataset.panel;
+      const isPuzzle = Boolean(vm.puzzle || vm.isSolution);
       const drawTab = (/** @type {Panel} */ panel) =>
         html`
           <button type="button" aria-pressed="${String(panel === current)}" ?hidden="${panel === "lesson" &&
-            !hasLesson}" @click="${() => send({ type: "panel", panel })}">${NAMES[panel]}</button>
+            !hasLesson}" @click="${() => send({ type: "panel", panel })}">${panel === "lesson" && isPuzzle
+            ? t("Puzzle")
+            : NAMES[panel]}</button>
         `;
-      render(guard([current, hasLesson], () => PANELS.map(drawTab)), root);
+      render(guard([current, hasLesson, isPuzzle], () => PANELS.map(drawTab)), root);
     },
   };
 }

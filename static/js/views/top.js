@@ -165,12 +165,13 @@ export function createTop(root, send) {
   const renderTools = createRenderer(tools);
 
   /** @param {Partial<ViewModel>} vm */
-  function drawTools({ recorded, projector, shown, lesson, inAssignment, isComplete }) {
+  function drawTools({ recorded, projector, shown, lesson, puzzle, inAssignment, isComplete }) {
     // Beginners meet the rules together with the inspector, which explains them.
     const hidesRules = Boolean(
-      recorded || projector || (shown && !shown.has("inspector")) || isInventing({ lesson, shown }),
+      recorded || projector || (shown && !shown.has("inspector")) || isInventing({ lesson, shown }) ||
+        (puzzle && !puzzle.moves.includes("variant")),
     );
-    const hidesSetup = hidesRules || Boolean(lesson || inAssignment);
+    const hidesSetup = hidesRules || Boolean(lesson || puzzle || inAssignment);
     // A run may have to be handed in, even if no step of its scenario introduces the tools.
     const hidesSharing = Boolean(recorded?.imported || (shown && !shown.has("tools") && !isComplete));
     renderTools(guard([hidesRules, hidesSetup, hidesSharing], () => [

@@ -44,7 +44,7 @@ function choices(vm, send) {
     { says: t("Dark theme"), isOffered: true, isOn: theme === "dark", does: () => send({ type: "theme" }) },
     {
       says: t("Suggestions"),
-      isOffered: !lesson && !recorded && !inAssignment,
+      isOffered: !lesson && !recorded && !inAssignment && !vm.puzzle,
       isOn: !areSuggestionsHidden(),
       does: () => hideSuggestions(!areSuggestionsHidden()),
     },

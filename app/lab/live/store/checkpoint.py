@@ -26,6 +26,7 @@ from zlib import compress, decompress
 import app
 import raft_core
 from app.common.languages import Words
+from app.lab.live.puzzle_rules import PuzzleRules
 from app.lab.live.room import Room
 from app.lab.saving.notes import Note, NotesOffset
 from app.lab.saving.records import EdgeReached
@@ -65,6 +66,7 @@ def load(room: Room, content: bytes, notes: Sequence[Note]) -> Sequence[Note] | 
         return None
     session, broadcast, guide = _Reader(decompress(pickled), room).load()
     room.session, room.broadcast, room.guide = session, broadcast, guide
+    room.puzzle = PuzzleRules(session)
     room.steps_taken = room.saved_steps = known["steps"]
     for branch in session.timeline.branches.values():
         for finding in session.checks(branch).findings:

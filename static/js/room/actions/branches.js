@@ -5,6 +5,7 @@
 import { isSettingUp } from "../../raft/challenges.js";
 import { ask } from "../lab.js";
 import { firstDifference, sharedSteps } from "../../state/comparison.js";
+import { limitsOf } from "../../state/view_model.js";
 import { t } from "../../words/translate.js";
 import { mayAct } from "./guards.js";
 import { openPanel, openTab } from "./layout.js";
@@ -36,7 +37,8 @@ export function undo(lab) {
   const { position: last = 0, action: { first = 0 } = {} } = step ?? {};
   // In a lesson with turns, the earlier steps are not the learner's moves, and the learner sees no branches.
   const hasTurns = uiState.needs?.hasTurns;
-  if (!last || isSettingUp(uiState.challenge, step) || (hasTurns && last <= (uiState.began.at(-1) ?? 0))) {
+  const { setUpEnd = 0 } = uiState.puzzle ? limitsOf(uiState) : {};
+  if (last <= setUpEnd || isSettingUp(uiState.challenge, step) || (hasTurns && last <= (uiState.began.at(-1) ?? 0))) {
     return lab.notify({ says: t("Nothing to undo yet.") });
   }
   if (!mayAct(lab)) return;
@@ -44,7 +46,7 @@ export function undo(lab) {
   // Undo all lines of a lesson action together, and let its button be pressed again.
   const act = lab.acceptedActions.get(`${branch} ${last}`);
   if (act) uiState.acted = new Set([...uiState.acted].filter((id) => id !== act.id));
-  const before = act ? last - act.lines : first - 1;
+  const before = act ? last - act.lines : Math.max(setUpEnd, first - 1);
   lab.undoing = true;
   const here = store.branchesSeenFrom(branch).find(({ id }) => id === branch);
   if (here?.parent && before === here.fork_position && !hasTurns) goTo(lab, here.parent, before);

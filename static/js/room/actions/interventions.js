@@ -3,9 +3,10 @@
 /** @import { Intervention, Lab, Notice } from "../lab.js" */
 /** @import { Action } from "../../types/view.js" */
 
-import { isMove } from "../../input/gestures.js";
+import { isMove, objectionTo } from "../../input/gestures.js";
 import { t } from "../../words/translate.js";
 import { shownRun } from "../../state/other_run.js";
+import { limitsOf } from "../../state/view_model.js";
 import { PAUSED, REFUSAL } from "../lab.js";
 import { linesOf } from "../lines.js";
 import { mayAct, notifyUnavailable } from "./guards.js";
@@ -27,6 +28,11 @@ export function intervene(lab, { text, at, accepted, refused, isWhole }) {
   const { branch } = playhead;
   const { preview } = shownRun(lab);
   const atEdge = playhead.live || playhead.target === playhead.edge.position;
+  const objection = objectionTo(limitsOf(lab.uiState), text, atEdge ? Infinity : playhead.target);
+  if (objection) {
+    lab.notify({ says: objection, about: REFUSAL, at });
+    return refused?.();
+  }
   // Between the last step and the edge, acting starts no branch that would take the playhead along.
   if (atEdge && !playhead.live) playhead.toEdge();
   sendLine(
@@ -95,11 +101,18 @@ export function continueIntervention(lab, { request, branch, position, followed 
   if (!intervention.at) return;
   const isNew = isNewSandbox(lab);
   if (isNew && first === 1 && isMove(intervention.text, STARTING_VERBS)) lab.send({ type: "play" });
-  else if (isNew || lab.uiState.challenge) offerToPlay(lab);
+  else if (isNew || lab.uiState.challenge || waitsForPlay(lab)) offerToPlay(lab);
 }
 
 /**
- * Say once that a new or a challenge's cluster is paused. It does not start by itself, because some moves have to come before a
+ * Return whether a student solves a puzzle in which messages only arrive during playback.
+ * @param {Lab} lab
+ */
+const waitsForPlay = ({ uiState, store, playhead }) =>
+  Boolean(uiState.puzzle?.student) && store.stateAt(playhead.branch, playhead.position)?.settings.network !== "manual";
+
+/**
+ * Say once that a new, a challenge's or a puzzle's cluster is paused. It does not start by itself, because some moves have to come before a
  * message arrives.
  * @param {Lab} lab
  */

@@ -83,7 +83,9 @@ export function addNote(lab) {
   }
   const { branch, target: position } = playhead;
   const isFirstHere = !vm.notes?.some((note) => note.position === position);
-  const headline = (isFirstHere && position > 0 && document.querySelector("#headline > p")?.textContent) || "";
+  // A student's explanation must be in their own words.
+  const headline =
+    (isFirstHere && position > 0 && !vm.puzzle && document.querySelector("#headline > p")?.textContent) || "";
   const targets = vm.marks?.length ? vm.marks : vm.decision ? pointedTargets(vm) : [];
   uiState.draft = {
     id: Math.random().toString(36).slice(2, 12),

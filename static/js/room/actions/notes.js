@@ -114,9 +114,10 @@ export function becomeAuthor({ uiState }) {
  * @param {Lab} lab
  * @param {Welcome} welcome
  */
-export function opensExample({ uiState, source }, { room, has_notes, lesson }) {
+export function opensExample({ uiState, source }, { room, has_notes, has_puzzle, lesson }) {
   Object.assign(uiState, { room, isAuthor: Boolean(readFromTab(`author ${room}`)) });
-  return uiState.startsExample = has_notes && !(uiState.isAuthor || lesson || uiState.inAssignment || source.begins);
+  return uiState.startsExample = has_notes &&
+    !(uiState.isAuthor || has_puzzle || lesson || uiState.inAssignment || source.begins);
 }
 
 /**

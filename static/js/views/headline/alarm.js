@@ -126,8 +126,8 @@ export function describeAlarm(vm, state, news) {
   if (state.linearizable === "no" || harmsIn(state).length > 0) return null;
   if (keepsHarm(vm) && statusOf(state).harms.some(({ client }) => client)) return null;
   const says = news.alarming ? t("No client has noticed yet.") : t("Safety is broken, but no client has noticed yet.");
-  // A challenge has its own goal, which this advice could contradict.
-  if (vm.challenge) return [says];
+  // A challenge or a puzzle has its own goal, which this advice could contradict.
+  if (vm.challenge || vm.puzzle) return [says];
   if (!isFreePlay(vm) && !(isInventing(vm) && vm.gestures?.includes("client"))) return [says];
   const broken = state.violations.map(({ property }) => property);
   if (leadersOf(state).length > 1) return [`${says} ${t("Write to one leader and read from the other.")}`, says];

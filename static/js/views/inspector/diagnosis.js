@@ -3,6 +3,7 @@
 /** @import { Cure, QuorumAttempt } from "../../generated/frames.js" */
 /** @import { Send, View, ViewModel } from "../../types/view.js" */
 
+import { isOffered } from "../../input/gestures.js";
 import { button, iconButton } from "../../page/buttons.js";
 import { html, icon, render } from "../../page/html.js";
 import { currentDiagnosis, mayDiagnose } from "../../state/diagnosis.js";
@@ -46,7 +47,7 @@ function cureTemplate({ says, script }, vm, send) {
     else play();
   }
   return html`<li><span>${says}</span>${
-    isFreePlay(vm) && button(t("Try that"), apply, { look: "sm", subject: says })
+    isFreePlay(vm) && isOffered(vm, script ?? "") && button(t("Try that"), apply, { look: "sm", subject: says })
   }</li>`;
 }
 

@@ -52,12 +52,12 @@ function healthyTimes({ cluster, server }) {
  * @param {ViewModel} vm
  * @param {Send} send
  */
-function loadSwitch({ state, recorded, lesson, role }, send) {
+function loadSwitch({ state, recorded, lesson, puzzle, role }, send) {
   const { load = 0, timing = "lan" } = state?.settings ?? {};
   const toggle = () => send({ type: "directive", text: `set load=${load ? "off" : LOADS[timing]}` });
   // A lesson sets the load that its texts describe.
   return html`
-    <p class="mload" ?hidden="${recorded || lesson || role !== "control"}">
+    <p class="mload" ?hidden="${recorded || lesson || role !== "control" || puzzle?.moves.includes("set") === false}">
       ${button(t("Background load"), toggle, { look: "sm", role: "switch", "aria-checked": String(Boolean(load)) })}
       <span>${load ? t("{n:write|writes} per second", { n: load }) : tc("load", "off")}</span>
     </p>

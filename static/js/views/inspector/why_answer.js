@@ -70,7 +70,7 @@ function drawOtherRun(change, vm, send) {
   const play = () => send({ type: "play_other_run", plays: !isPlaying });
   const end = isPlaying ? null : other?.end;
   // A lesson would judge a new branch as the learner's own work.
-  const mayKeep = Boolean(other?.end) && isFreePlay(vm);
+  const mayKeep = Boolean(other?.end) && isFreePlay(vm) && vm.puzzle?.moves.includes("variant") !== false;
   return html`
     <div class="other-run" ?data-tried="${Boolean(other)}">
       <div class="seg" role="group" aria-label="${t("Run on the screen")}">

@@ -33,7 +33,9 @@ function ruleChip(name, vm, send) {
   const isHarmless = variant?.violates.length === 0;
   const look = classes("chip", !isHarmless && "fault");
   const content = html`${isHarmless ? null : icon("scissors")}<span>${variant?.title ?? ruleChanged(name)}</span>`;
-  if (vm.recorded || isBeginner(vm)) return html`<li class="${look}">${content}</li>`;
+  if (vm.recorded || isBeginner(vm) || vm.puzzle?.moves.includes("variant") === false) {
+    return html`<li class="${look}">${content}</li>`;
+  }
   return html`
     <li>
       <button class="${look}" type="button" @click="${() => send({ type: "side", side: "rules" })}">${content}</button>

@@ -11,7 +11,8 @@ import { createEditorDialog } from "./dialog.js";
 
 /** @param {ViewModel} vm */
 const isSandbox = (vm) =>
-  vm.state !== null && vm.role === "control" && !vm.lesson && !vm.recorded && !vm.inAssignment && !vm.projector;
+  vm.state !== null && vm.role === "control" && !vm.lesson && !vm.recorded && !vm.inAssignment && !vm.projector &&
+  !vm.puzzle;
 
 /**
  * Create the menu that fires a timer, and plays what follows.

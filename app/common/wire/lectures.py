@@ -65,6 +65,7 @@ class LectureLesson(Document):
     goals: list[LectureGoal]
     questions: list[LectureQuestion]
     notes: list[Note] = Field(default_factory=list)
+    is_puzzle: bool = False
 
 
 class Asked(Document):
@@ -136,6 +137,8 @@ class Head(Document):
     demonstration: Demonstration | None = None
     course: str | None = Field(None, description="the ID of the course that the class belongs to")
     voting: Voting | None = None
+    started: int = Field(0, description="students who have opened their variation of the current puzzle")
+    solved: int = Field(0, description="those of them who have reached its goal")
 
 
 class Given(Document):

@@ -3,5 +3,6 @@
 Read `state` first: it is computed from a lecture's journal records. `live_lecture` adds the loaded rooms, and `session`
 handles their events. `registry` holds them all. `documents` builds each member's view, and `subscribers` sends it.
 `answers` decides which of a student's answers count.
-`problems` poses practice problems, and `demonstrations` plays their consequences. `review` is for afterward.
+`problems` poses practice problems, and `demonstrations` plays their consequences. `puzzles` poses a puzzle.
+`review` is for afterward.
 """

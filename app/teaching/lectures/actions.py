@@ -15,6 +15,7 @@ from app.lab.live.room import Room
 from app.storage import Record
 from app.teaching.lectures import documents
 from app.teaching.lectures.forking import fork_room
+from app.teaching.lectures.puzzles import open_variation
 from app.teaching.lectures.records import (
     ControlHanded,
     HandMoved,
@@ -51,7 +52,7 @@ def head_of(session: LectureSession) -> Head:
 async def explore(
     session: LectureSession, member: Member, words: Words, *, anew: bool, branch: str | None, position: int | None
 ) -> tuple[Seat, bool]:
-    """Return the member's private room, forking the presenter's if necessary, and whether it is new."""
+    """Return the member's private room and whether it is new. It is a fork of the presenter's, or their variation."""
     check_role(member, "learner")
     if session.state.frozen:
         raise RequestError("frozen", FROZEN, legal=Legal.when_class_resumes(), status=409)
@@ -64,7 +65,7 @@ async def explore(
         if len(member.rooms) >= MAX_PRIVATE_ROOMS:
             says = Errors.own_rooms_limit(MAX_PRIVATE_ROOMS)
             raise RequestError("rooms_limit", says, legal=Legal.room_of_yours(), status=409)
-        source = await session.room()
+        puzzle, source = session.state.round.puzzle, await session.room()
         here = source.broadcast.stream(branch).branch if branch is not None else source.branch
         if position is not None:
             check_position(here, position)
@@ -72,7 +73,10 @@ async def explore(
         answers = {poll.id: vote.choice for poll in polls if (vote := poll.votes.get(member.id)) and not vote.is_void}
         async with session.forking:
             session.check_space(member)
-            room = await fork_room(source, here, position, answers, words)
+            if puzzle:
+                room = await open_variation(source, puzzle, member, words)
+            else:
+                room = await fork_room(source, here, position, answers, words)
         session.rooms.attach(room.id, session)
         await session.rooms.keep(room)
         start = room.branch
@@ -180,15 +184,18 @@ async def remove(
     session.subscribers.mark_all_changed()
 
 
-async def move(session: LectureSession, room: Room) -> None:
-    """Move the class to a new presenter's room. The previous room is paused and kept."""
+async def move(session: LectureSession, room: Room, puzzle: str = "") -> None:
+    """Move the class to a new presenter's room, which may have a `puzzle`. The previous one is paused and kept."""
     lesson, scenario = (room.guide.lesson.id, room.guide.scenario.id) if room.guide is not None else (None, None)
     left = session.known_room(session.state.round.room) if session.state.rounds else None
     session.rooms.attach(room.id, session)
     await session.rooms.keep(room)
     async with session.lock:
+        title = room.session.notebook.title or room.title
         await session.log.write(
-            RoundStarted(room=room.id, lesson=lesson, scenario=scenario, title=room.title, revision=room.revision)
+            RoundStarted(
+                room=room.id, lesson=lesson, scenario=scenario, title=title, revision=room.revision, puzzle=puzzle
+            )
         )
     if left is not None:
         left.clock.pause()

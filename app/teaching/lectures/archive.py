@@ -14,6 +14,7 @@ from app.common.security import Signer
 from app.common.texts import Errors
 from app.lab.live.guide import Guide
 from app.lab.live.own_work import OwnTrace, entries_of_private_room, entries_with_all_answers
+from app.lab.live.puzzles import best_branch
 from app.lab.live.recording import header_of, sign
 from app.lab.live.room import Room
 from app.learning.lessons.marks import PRESENTER
@@ -122,7 +123,7 @@ def list_jobs(session: LectureSession, only: Container[str] | None) -> Iterator[
 
 def _entries(state: LectureState, job: Job, room: Room) -> list[OwnTrace]:
     if room.guide is None:
-        return [OwnTrace(room.branch, Extras())]
+        return [OwnTrace(best_branch(room), Extras())]
     if job.kind == "class":
         return [OwnTrace(room.branch, room.guide.extras(room.branch))]
     if job.private is None:

@@ -74,6 +74,7 @@ def head(snapshot: LectureSnapshot) -> Head:
     here = Counter(snapshot.wheres[student.id] for student in state.students)
     polls = [poll for poll in state.round.polls.values() if not poll.closed]
     until = {poll.id: snapshot.live.countdowns.until(poll.id) for poll in polls}
+    solving = [each.standing for each in state.students if each.standing is not None] if state.round.puzzle else []
     return Head(
         id=state.id,
         code=format_code(state.code),
@@ -99,6 +100,8 @@ def head(snapshot: LectureSnapshot) -> Head:
         rounds=[each.title for each in state.rounds],
         closing=next((Closing(question=name, until_ms=at) for name, at in until.items() if at is not None), None),
         voting=_voting(state),
+        started=len(solving),
+        solved=sum(each.done for each in solving),
     )
 
 
@@ -126,15 +129,17 @@ def _asked(poll: Poll) -> Asked:
 def lesson(snapshot: LectureSnapshot) -> LectureLesson:
     """Return the round's scenario with its goals, questions and presenter's notes."""
     now, scenario = snapshot.round, snapshot.scenario
+    goals = [
+        LectureGoal(id=goal.id, title=goal.title, step=goal.step, required=goal.required)
+        for goal in (scenario.goals if scenario is not None else ())
+    ]
     return LectureLesson(
         lesson=now.lesson,
         scenario=now.scenario,
         title=now.title,
         steps=len(scenario.steps) if scenario is not None else 0,
-        goals=[
-            LectureGoal(id=goal.id, title=goal.title, step=goal.step, required=goal.required)
-            for goal in (scenario.goals if scenario is not None else ())
-        ],
+        is_puzzle=bool(now.puzzle),
+        goals=[LectureGoal(id="puzzle", title=now.title, step=0, required=True)] if now.puzzle else goals,
         questions=[
             LectureQuestion(
                 id=question.id,

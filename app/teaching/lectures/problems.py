@@ -22,7 +22,7 @@ from app.learning.practice.seeds import secret_key
 from app.learning.practice.service import Practice
 from app.learning.practice.syllabus import syllabus_document
 from app.learning.practice.texts import PracticeErrors
-from app.teaching.lectures import demonstrations, voting
+from app.teaching.lectures import demonstrations, puzzles, voting
 from app.teaching.lectures.judging import CachedJudge
 from app.teaching.lectures.records import ProblemAttempted, ProblemDismissed, ProblemPosed
 from app.teaching.lectures.session import LectureSession
@@ -34,7 +34,7 @@ from raft_core.practice import ProblemKey
 class LectureTexts(Texts):
     """The texts of problems in a lecture."""
 
-    no_puzzles = Text("Puzzles aren't offered in a lecture, because each student needs their own lab.")
+    no_puzzles = Text("Generated puzzles aren't offered in a lecture. Pose a ready puzzle or your own.")
     not_shown = Text("This problem is no longer shown to the class.")
     not_revealed = Text("Reveal the answer first.")
     no_demonstration = Text("This group of answers has no such demonstration.")
@@ -59,10 +59,10 @@ class Group:
 
 
 def types_document() -> Document:
-    """Return the problem types that a presenter can choose, and the reasons why others are missing."""
+    """Return the problem types that a presenter can choose, and the ready puzzles."""
     return {
         "types": [each for each in syllabus_document()["types"] if each["name"] not in UNAVAILABLE],
-        "unavailable": [reason() for reason in UNAVAILABLE.values()],
+        "puzzles": puzzles.list_ready(),
     }
 
 

@@ -31,13 +31,14 @@ class LectureOpened(SettingsRecord, kind="opened"):
 
 
 class RoundStarted(TimedRecord, kind="moved"):
-    """The class has moved to a new room, with a scenario or a sandbox."""
+    """The class has moved to a new room, with a scenario, a sandbox or the handout of a `puzzle`."""
 
     room: str
     lesson: str | None
     scenario: str | None
     title: str
     revision: str = ""
+    puzzle: str = optional("")
 
 
 class StepPresented(TimedRecord, kind="presented"):

@@ -9,6 +9,7 @@ from typing import Final
 from app.common.wire.lectures import Cell, Given, Look, Where
 from app.common.wire.server import Goal
 from app.lab.live.own_work import own_goals
+from app.lab.live.puzzles import is_solved
 from app.lab.live.room import Room
 from app.teaching.lectures.state import LectureState, Member, Private, Standing
 from raft_core.sim.timeline import Branch
@@ -27,6 +28,9 @@ def progress_of(room: Room, private: Private) -> Standing:
     branches = room.session.timeline.branches.values()
     spots = Counter(_spot(each.parent, each.fork_position) for each in branches if each.parent is not None)
     standing = Standing(forks=sum(spots.values()), forks_at_one=max(spots.values(), default=0))
+    if room.session.notebook.puzzle is not None:
+        standing.done = is_solved(room)
+        standing.goals = [Cell(state="met" if standing.done else "open", part=float(standing.done), time_us=None)]
     guide = room.guide
     if guide is not None:
         goals, own = guide.goals(branch), own_goals(guide, branch, private)
@@ -82,6 +86,7 @@ def looks(state: LectureState, member: Member, where: Where, wrong: int, now: fl
             found.append(Look(reason="slow_step", value=spent_s // 60))
     if wrong >= WRONG:
         found.append(Look(reason="wrong_predictions", value=wrong))
-    if standing is not None and standing.forks_at_one >= FORKS:
+    # Trying again from one spot is how a puzzle is solved.
+    if standing is not None and standing.forks_at_one >= FORKS and not state.round.puzzle:
         found.append(Look(reason="forks_at_one_spot", value=standing.forks_at_one))
     return found

@@ -255,6 +255,8 @@ class Round:
     polls: dict[str, Poll] = field(default_factory=dict)
     standings: dict[str, Standing] = field(default_factory=dict)
     revision: str = ""
+    puzzle: str = ""
+    """The handout of the round's puzzle, if it has one."""
     shown_problem: Poll | None = None
     demonstration: Demonstration | None = None
     demonstration_rooms: list[str] = field(default_factory=list)
@@ -409,7 +411,7 @@ class LectureState(SessionState):
             standings = {member.id: member.standing for member in self.members.values()}
             self.round.standings = {name: standing for name, standing in standings.items() if standing is not None}
         self.rounds.append(Round(record.room, record.lesson, record.scenario, record.title, revision=record.revision))
-        self.round.was_followed = self.follow_me
+        self.round.puzzle, self.round.was_followed = record.puzzle, self.follow_me
         self.control = None
         self.durations = {}
         for member in self.members.values():

@@ -53,6 +53,7 @@
  * @property {LectureGoal[]} goals
  * @property {LectureQuestion[]} questions
  * @property {Note[]} notes
+ * @property {boolean} is_puzzle
  */
 
 /**
@@ -124,6 +125,8 @@
  * @property {Demonstration|null} [demonstration]
  * @property {string|null} [course]
  * @property {Voting|null} voting
+ * @property {number} started
+ * @property {number} solved
  */
 
 /**

@@ -21,6 +21,7 @@ from app.teaching.lectures.registry import TICKET_S, LectureRegistry
 from app.teaching.lectures.snapshot import earlier_scene, snapshot_of
 from app.teaching.roster.names import read_title
 from app.teaching.routes.lectures.problems import demonstrations_router, problems_router
+from app.teaching.routes.lectures.puzzles import puzzles_router
 from app.teaching.routes.lectures.requests import (
     AnswerRequest,
     ClosedVoteRequest,
@@ -271,4 +272,5 @@ ROUTERS: Final = (
     members_router,
     problems_router,
     demonstrations_router,
+    puzzles_router,
 )

@@ -9,14 +9,13 @@ from pydantic import Field
 from starlette.responses import JSONResponse
 
 from app.common.wire.lectures import Demonstration
-from app.lab.live.opening import OpenRoomRequest, open_room
 from app.learning.practice.documents import translate
 from app.teaching.context import Context
 from app.teaching.lectures import demonstrations, problems
 from app.teaching.lectures.actions import PRESENTING
 from app.teaching.lectures.asked import grades_problems
 from app.teaching.lectures.registry import LectureRegistry
-from app.teaching.routes.lectures.requests import LectureAuth
+from app.teaching.routes.lectures.requests import LectureAuth, room_from_script
 from app.teaching.routes.requests import NO_STORE, Body, EmptyRequest
 
 
@@ -101,8 +100,7 @@ def demonstrations_router(context: Context, lectures: LectureRegistry) -> APIRou
         session, member = auth.member(request, identity, *PRESENTING)
         words = context.words(request)
         found = await problems.find_demonstration(session, context.practice, question, body.group, body.number)
-        wanted = OpenRoomRequest(script=str(found["script"]))
-        room = await open_room(wanted, context.catalogue, context.settings, context.metrics, context.workers, words)
+        room = await room_from_script(context, request, str(found["script"]))
         title, caption = str(words(found["title"])), str(words(found["caption"]))
         shown = Demonstration(room=room.id, title=title, caption=caption, start=found["start"])
         await demonstrations.start(session, room, shown, found["tab"])

@@ -181,3 +181,9 @@ async def new_room(
     words = context.words(request)
     catalogue = context.courses.material.catalogue(course) if course else context.catalogue
     return await open_room(wanted, catalogue, context.settings, context.metrics, context.workers, words)
+
+
+async def room_from_script(context: Context, request: Request, script: str, student: str = "") -> Room:
+    """Create a room from a script, or from a student's variation of a puzzle, without registering it."""
+    wanted, words = OpenRoomRequest(script=script, student=student), context.words(request)
+    return await open_room(wanted, context.catalogue, context.settings, context.metrics, context.workers, words)

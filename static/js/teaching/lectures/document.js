@@ -77,7 +77,7 @@ export const presents = ({ me }) => PRESENTING.includes(me.role);
  * Return the title of the lecture's current scenario, for use in a sentence.
  * @param {LectureLesson} lesson
  */
-export const scenarioTitle = ({ lesson, title }) => (lesson ? title : t("a sandbox"));
+export const scenarioTitle = ({ lesson, is_puzzle, title }) => (lesson || is_puzzle ? title : t("a sandbox"));
 
 /**
  * Return the index of the step on the presenter's screen, or null if that is not shared. Only presenters get the steps.

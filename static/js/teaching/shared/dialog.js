@@ -16,8 +16,8 @@ export const dialogField = (label, state, key, options) =>
   field(label, state, key, { fieldClass: "move-f", ...options });
 
 /**
- * Show a form of a lecture or homework in a dialog, unless one is open. It closes when `onSubmit` succeeds, and otherwise
- * shows the error.
+ * Show a form of a lecture or homework in a dialog, unless one is open. It closes when `onSubmit` succeeds without
+ * returning false, and otherwise shows the error.
  * @param {string} title
  * @param {{fields: () => unknown, submit: string, onSubmit: () => Promise<unknown>, cancel?: string,
  *   className?: string}} options
@@ -32,7 +32,8 @@ export function showFormDialog(title, { fields, submit, onSubmit, cancel = t("Ca
       <p class="move-t" role="alert"></p>
       <div class="ways">${button(cancel, close)}${button(submit, null, { look: "primary", type: "submit" })}</div>
     `;
-  const dialog = showDialog(`movec ${className}`, createLiveForm("", content, () => onSubmit().then(close)).node);
+  const onSent = async () => await onSubmit() === false || close();
+  const dialog = showDialog(`movec ${className}`, createLiveForm("", content, onSent).node);
 }
 
 /**

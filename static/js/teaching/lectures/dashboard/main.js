@@ -109,6 +109,7 @@ async function runAction(action) {
       const text = t("It works only once and expires in {minutes} minutes.", { minutes });
       showExplainedLink(lecturePath(id, "/qr"), t("{name} can rejoin with this link", { name }), text, link, say);
     },
+    show: () => ask("POST", lecturePath(id, `${member}/show`), {}),
     forget: () => ask("POST", lecturePath(id, `${member}/forget`), {}),
     call: async () => {
       await ask("POST", lecturePath(id, "/call"), {});

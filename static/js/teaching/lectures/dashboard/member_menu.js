@@ -17,6 +17,8 @@ export function openMemberMenu(button, student, dash, ask) {
   const handOver = () => ask({ type: "control", member: control ? null : id });
   openMenu(button, name, [
     look && ["eye", t("View their run"), () => open(look, "_blank", "noopener")],
+    look && dash.isPuzzle && !student.earlier &&
+    ["play", t("Show their run to the class"), () => ask({ type: "show", member: id })],
     hand && ["check", t("Lower the hand"), () => ask({ type: "hand", member: id })],
     ["transfer", control ? t("Take control back") : t("Hand over control"), handOver],
     ["link", t("Let in on another device"), () => ask({ type: "ticket", member: id })],

@@ -200,6 +200,7 @@ export function dashOf(known, line, origin) {
     current: currentPoll(polls, presented),
     notes: lesson.notes[reading]?.html ?? "",
     reading: reading + 1,
+    isPuzzle: Boolean(lesson.is_puzzle),
     hands: head.hands,
     refused: head.refused ?? 0,
     lowLimits: Object.entries(head.low_limits ?? {}).map(([name, value]) => `${name} (${value})`),

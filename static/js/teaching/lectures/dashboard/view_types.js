@@ -86,6 +86,7 @@
  * @property {Poll|undefined} current the one that the class is dealing with
  * @property {string} notes the presenter's notes for the current step, as HTML
  * @property {number} reading the number of that step, from 1
+ * @property {boolean} isPuzzle
  * @property {number} hands the number of raised hands
  * @property {number} refused students who could not get a room in this scenario
  * @property {string[]} lowLimits server settings that are too low for this lecture, such as "max_rooms (200)"
@@ -102,7 +103,8 @@
  *   {type: "close", question: string, seconds: number|null} | {type: "closed_vote", question: string, path: string} |
  *   {type: "invent"} | {type: "pose"} | {type: "hand", member: string} | {type: "move"} |
  *   {type: "call"} | {type: "ticket", member: string} | {type: "present", member: string, on: boolean} |
- *   {type: "remove", member: string} | {type: "forget", member: string} | {type: "delete"}
+ *   {type: "remove", member: string} | {type: "forget", member: string} | {type: "delete"} |
+ *   {type: "show", member: string}
  * )} DashAction
  */
 

@@ -1,4 +1,4 @@
-// The dialog in which a presenter chooses the type and level of a practice problem.
+// The dialog in which a presenter chooses the type and level of a practice problem, or a puzzle.
 
 import { ask } from "../../../api/client.js";
 import { html } from "../../../page/html.js";
@@ -7,6 +7,9 @@ import { fetchSheet } from "../../../page/load_stylesheet.js";
 import { t, tc } from "../../../words/translate.js";
 import { dialogField, showFormDialog } from "../../shared/dialog.js";
 import { checkbox } from "../../shared/fields.js";
+import { ABOUT_PUZZLES } from "../pose_puzzle.js";
+
+const PUZZLE = "puzzle";
 
 /** @typedef {{name: string, title: string, summary: string, levels: {summary: string}[]}} ProblemType */
 
@@ -25,16 +28,20 @@ export const poseProblem = (id, type, level, graded) =>
  * @throws {ApiError} if the types cannot be loaded
  */
 export async function openProblemChooser(id) {
-  /** @type {[{types: ProblemType[], unavailable: string[], can_grade: boolean}, void]} */
-  const [{ types, unavailable, can_grade }] = await Promise.all([
+  /** @type {[{types: ProblemType[], puzzles: Omit<ProblemType, "levels">[], can_grade: boolean}, void]} */
+  const [{ types, puzzles, can_grade }] = await Promise.all([
     ask("GET", lecturePath(id, "/problems")),
     fetchSheet("lecture_move"),
   ]);
-  const state = { type: types[0].name, level: "1", graded: can_grade };
+  const state = { type: types[0].name, level: "1", graded: can_grade, ready: puzzles[0].name };
+  /** @type {File|undefined} */
+  let file;
   const levels = [1, 2, 3].map((number) => [String(number), t("Level {number}", { number })]);
+  const named = (/** @type {{name: string, title: string}} */ { name, title }) => [name, title];
+  const typeChoices = [...types.map(named), [PUZZLE, t("Puzzle")]];
   /**
    * @param {string} label
-   * @param {"type"|"level"} key
+   * @param {"type"|"level"|"ready"} key
    * @param {string[][]} choices
    * @param {string} summary
    */
@@ -50,21 +57,53 @@ export async function openProblemChooser(id) {
       : t("It isn't graded because this lecture's weights don't give points for problems."),
     t("Each student answers once, and the answers are shown without names."),
     t("If a problem has several parts, the class gets only the first."),
-    ...unavailable,
   ];
+
+  function problemFields() {
+    const chosen = types.find(({ name }) => name === state.type) ?? types[0];
+    return html`
+      ${menu(tc("problem", "Level"), "level", levels, chosen.levels[Number(state.level) - 1].summary)}
+      ${can_grade &&
+        checkbox(t("Count it in the grade, like one question"), state, "graded", { fieldClass: "move-check" })}
+      <ul>${notes.map((says) => html`<li>${says}</li>`)}</ul>
+    `;
+  }
+
+  function puzzleFields() {
+    const summary = puzzles.find(({ name }) => name === state.ready)?.summary ?? "";
+    const choose = (/** @type {{target: HTMLInputElement}} */ { target }) => file = target.files?.[0];
+    return html`
+      ${menu(t("Puzzle"), "ready", [...puzzles.map(named), ["", t("Your own puzzle")]], summary)}
+      ${!state.ready && html`
+        <div class="move-f">
+          <label for="puzzle-file">${t("Puzzle file")}</label>
+          <input id="puzzle-file" type="file" accept=".raft,.txt" required @change="${choose}">
+        </div>
+      `}
+    `;
+  }
+
+  async function pose() {
+    if (state.type !== PUZZLE) return poseProblem(id, state.type, Number(state.level), state.graded);
+    return ask(
+      "POST",
+      lecturePath(id, "/puzzle"),
+      state.ready ? { ready: state.ready } : { script: await file?.text() },
+    );
+  }
+
   showFormDialog(t("Pose a problem"), {
     className: "problem-chooser",
-    fields() {
-      const chosen = types.find(({ name }) => name === state.type) ?? types[0];
-      return html`
-        ${menu(t("Type of problem"), "type", types.map(({ name, title }) => [name, title]), chosen.summary)}
-        ${menu(tc("problem", "Level"), "level", levels, chosen.levels[Number(state.level) - 1].summary)}
-        ${can_grade &&
-          checkbox(t("Count it in the grade, like one question"), state, "graded", { fieldClass: "move-check" })}
-        <ul>${notes.map((says) => html`<li>${says}</li>`)}</ul>
-      `;
-    },
+    fields: () => [
+      menu(
+        t("Type of problem"),
+        "type",
+        typeChoices,
+        types.find(({ name }) => name === state.type)?.summary ?? ABOUT_PUZZLES,
+      ),
+      state.type === PUZZLE ? puzzleFields() : problemFields(),
+    ],
     submit: t("Show it to the class"),
-    onSubmit: () => poseProblem(id, state.type, Number(state.level), state.graded),
+    onSubmit: pose,
   });
 }

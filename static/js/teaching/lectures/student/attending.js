@@ -28,6 +28,7 @@ import { createCustomQuestion } from "./custom_question.js";
 import { createLectureDemonstration } from "./demonstration.js";
 import { createProblemOverlay } from "./problem_overlay.js";
 import { openProblemChooser } from "../problem/chooser.js";
+import { openRunChooser } from "../pose_puzzle.js";
 import { lessonVote } from "./lesson_vote.js";
 import { Clicker } from "../presenting/clicker.js";
 import { shownResults } from "../presenting/moves.js";
@@ -454,6 +455,7 @@ export class Attending {
     take: () => this.#ask("/control", { member: null }),
     thaw: () => this.#ask("", { frozen: false }),
     dashboard: () => location.assign(dashboardOf(this.id)),
+    showRun: () => openRunChooser(this.known),
     review: () => location.assign(reviewOf(this.id)),
     goOn: () => withErrorNotice(this.#lab, () => openMove(this.id, this.known)),
   };

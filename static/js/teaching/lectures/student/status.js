@@ -4,6 +4,7 @@
 /** @import { Status } from "../../shared/status_bar.js" */
 
 import { presents, scenarioTitle } from "../document.js";
+import { count } from "../../../words/numbers.js";
 import { t } from "../../../words/translate.js";
 
 /**
@@ -17,21 +18,30 @@ import { t } from "../../../words/translate.js";
  * @property {() => void} thaw
  * @property {() => void} dashboard
  * @property {() => void} review
+ * @property {() => void} showRun
  */
 
 /**
- * Return the presenter's status, or null unless the lecture is frozen or a student has control.
+ * Return the presenter's status, or null unless the lecture is frozen, a student has control or a puzzle is posed.
  * @param {LectureDocument} known
  * @param {StatusActions} ways
  * @returns {Status|null}
  */
-function presenting({ head }, ways) {
+function presenting({ head, lesson }, ways) {
   if (head.frozen) {
     return {
       key: "frozen",
       title: t("The lecture is frozen"),
       text: t("Paused until the lecture resumes."),
       button: { says: t("Resume"), does: ways.thaw },
+    };
+  }
+  if (head.control === null && lesson.is_puzzle && !head.demonstration) {
+    return {
+      key: "puzzle",
+      title: t("Solved by {solved} of {members}", { solved: count(head.solved ?? 0), members: count(head.members) }),
+      text: t("Each student has their own variation. Join with the code {code}.", { code: head.code }),
+      button: head.started ? { says: t("Show a student's run"), does: ways.showRun } : undefined,
     };
   }
   if (head.control === null) return null;
@@ -89,7 +99,7 @@ export function statusOf(known, place, over, ways) {
   if (place === "alone") {
     return {
       key: "alone",
-      title: t("Exploring alone"),
+      title: lesson.is_puzzle ? t("Your own variation") : t("Exploring alone"),
       text: t("You're working on your own here. The class continues without you."),
       button: back,
     };
@@ -108,6 +118,14 @@ export function statusOf(known, place, over, ways) {
   const more = me.role === "learner"
     ? { says: me.hand ? t("Lower hand") : t("Raise hand"), does: ways.hand, on: me.hand }
     : undefined;
+  if (explores && lesson.is_puzzle) {
+    return {
+      key: "puzzle",
+      title: t("{name} has posed a puzzle", { name: head.presenter }),
+      text: t("You get your own variation, with other server names."),
+      more: { says: me.own ? t("Back to your variation") : t("Solve it"), does: ways.explore, on: true },
+    };
+  }
   if (!head.follow_me) {
     return {
       key: `free ${leads}`,

@@ -3,8 +3,7 @@
 /** @import { SentNote } from "../generated/frames.js" */
 
 import { t } from "../words/translate.js";
-
-const ENTRIES = /^(S\d):(\d+)(?:\.\.(\d+))?$/;
+import { entriesOf } from "./entry_targets.js";
 
 /**
  * Add a target to a list, or remove it. Entries that are next to each other become one range.
@@ -12,14 +11,16 @@ const ENTRIES = /^(S\d):(\d+)(?:\.\.(\d+))?$/;
  * @param {string} target
  */
 export function toggled(targets, target) {
-  const [, server, at] = ENTRIES.exec(target) ?? [];
-  if (!server || target.includes("..")) {
+  const entries = entriesOf(target);
+  if (!entries || entries.first < entries.last) {
     return targets.includes(target) ? targets.filter((each) => each !== target) : [...targets, target];
   }
-  const index = Number(at);
+  const { owner: server, first: index } = entries;
   const rangeOf = (/** @type {string} */ each) => {
-    const [, owner, first, last = first] = ENTRIES.exec(each) ?? [];
-    return owner === server && Number(first) - 1 <= index && index <= Number(last) + 1 ? [+first, +last] : null;
+    const other = entriesOf(each);
+    return other?.owner === server && other.first - 1 <= index && index <= other.last + 1
+      ? [other.first, other.last]
+      : null;
   };
   const near = targets.map(rangeOf).filter((range) => range !== null);
   const [first, last] = [Math.min(index, ...near.flat()), Math.max(index, ...near.flat())];
@@ -36,9 +37,12 @@ export function toggled(targets, target) {
  * @param {string} target
  */
 export function describeTarget(target) {
-  const [, id, first, last] = ENTRIES.exec(target) ?? [];
-  if (id) {
-    return last ? t("{id}'s entries {first} to {last}", { id, first, last }) : t("{id}'s entry {first}", { id, first });
+  const entries = entriesOf(target);
+  if (entries && entries.owner !== "all") {
+    const { owner: id, first, last } = entries;
+    return first < last
+      ? t("{id}'s entries {first} to {last}", { id, first, last })
+      : t("{id}'s entry {first}", { id, first });
   }
   const [from, to] = target.split(">");
   if (to) return t("message from {from} to {to}", { from, to });

@@ -3,6 +3,7 @@
 /** @import { State } from "../generated/state.js" */
 /** @import { ViewModel } from "../types/view.js" */
 
+import { entriesOf } from "../raft/entry_targets.js";
 import { currentLeader } from "./logs/model.js";
 
 /** @type {Record<string, string>} */
@@ -11,7 +12,6 @@ const NAMED = {
   leadership: ".lane.ll",
   majority: '[data-target="majority"], .voter-count[data-replaces-meter]',
 };
-const ENTRIES = /^(\w+):(\d+)(?:\.\.(\d+))?$/;
 /** If a text names more servers than this, pointing at them would single out none. */
 const MAX_NAMED = 2;
 
@@ -31,7 +31,7 @@ export function serversNamedIn(text) {
  */
 export function selectorsOf(target, state) {
   const name = target === "leader" ? state && currentLeader(state) : target;
-  if (!name || ENTRIES.test(name)) return [];
+  if (!name || entriesOf(name)) return [];
   if (/^S\d+$/.test(name)) return [`:is(.node, .mx-g, .sname)[data-server="${name}"]`];
   if (/^S\d+-S\d+$/.test(name)) return [name, name.split("-").reverse().join("-")].map((id) => `[data-link="${id}"]`);
   if (/^S\d+\.meter$/.test(name)) return [`.voter-count[data-replaces-meter][data-owner="${name.split(".")[0]}"]`];
@@ -69,7 +69,7 @@ export function markTargets(root, { targets = [], state }) {
  */
 export function pointedEntries(targets, server, leader) {
   return targets.flatMap((target) => {
-    const [, owner, first, last = first] = ENTRIES.exec(target) ?? [];
-    return owner === "all" || (owner === "leader" ? leader : owner) === server ? [[Number(first), Number(last)]] : [];
+    const { owner, first = 0, last = 0 } = entriesOf(target) ?? {};
+    return owner === "all" || (owner === "leader" ? leader : owner) === server ? [[first, last]] : [];
   });
 }

@@ -14,6 +14,7 @@ from typing import Final
 
 from app.common.settings import Settings
 from app.lab.offline.metrics.recipes import COLLECT
+from raft_core.analysis.goals.catalogue import GOALS
 from raft_core.phrase import listed
 from raft_core.settings import DEFAULTS, SETTINGS, format_setting
 from raft_core.variant import VARIANTS
@@ -69,12 +70,18 @@ def format_cluster_settings() -> str:
     return f"{table}\n\n`set key=value ...` changes these settings in a running cluster, except {fixed}."
 
 
+def format_goals() -> str:
+    """Return the table of the named goals of puzzles."""
+    return format_table(("goal", "reached when"), [(f"`{name}`", each.meaning) for name, each in GOALS.items()])
+
+
 def format_routes(area: str) -> str:
     """Return the table of an area's HTTP routes."""
     return format_table(("request", "summary"), list_routes()[area])
 
 
 REGIONS: Final[Mapping[str, Mapping[str, Callable[[], str]]]] = {
+    "docs/instructors/puzzles.md": {"goals": format_goals},
     "docs/reference/http-routes.md": {area: partial(format_routes, area) for area in AREAS},
     "docs/reference/metrics.md": {"collecting": lambda: f"```bash\n{COLLECT}\n```"},
     "docs/reference/script.md": {"settings": format_cluster_settings},

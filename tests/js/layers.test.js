@@ -24,7 +24,7 @@ const LAYERS = [
     "teaching/courses/",
     "teaching/lti/",
   ],
-  ["teaching/lectures/"],
+  ["teaching/lectures/", "teaching/marking/"],
   ["teaching/shared/"],
   ["lab/", "practice/page/", "search/"],
   ["practice/"],

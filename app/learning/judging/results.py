@@ -6,6 +6,8 @@ from dataclasses import dataclass, field
 from math import isclose
 from typing import Final, Literal
 
+from raft_core.notes import RunNote
+
 Signature = Literal["valid", "wrong", "missing", "unchecked", "none"]
 Status = Literal["verified", "not_signed", "not_verified", "unreadable", "not_graded"]
 """The verification status of a trace.
@@ -225,3 +227,8 @@ class ProblemResult:
         if not self.answered:
             return "not answered"
         return "right" if isclose(self.earned, self.worth) else "partly right" if self.earned else "wrong"
+
+
+def text_of_note(note: RunNote) -> str:
+    """Return everything that a student has written in a note, or else what it marks."""
+    return " ".join(filter(None, (note.says, note.question, *note.answers))) or ", ".join(note.targets)

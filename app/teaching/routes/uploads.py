@@ -10,6 +10,7 @@ from starlette.responses import HTMLResponse, JSONResponse, Response
 
 from app.common.http.own_pages import check_type
 from app.common.http.request_body import read_body
+from app.common.security import POLICY_HEADER, policy_for
 from app.lab.routes.log_imports import SERVER_TAG
 from app.learning.practice.documents import translate
 from app.teaching.context import Context
@@ -49,7 +50,7 @@ class Announcement(Body):
 
 
 def uploads_router(context: Context) -> APIRouter:
-    """Create the routes. All but the page need the instructor key."""
+    """Create the routes. All but the pages need the instructor key."""
     router, auth, uploads = APIRouter(), Auth(context), context.uploads
 
     def find(request: Request, identity: str) -> TraceUpload:
@@ -63,6 +64,13 @@ def uploads_router(context: Context) -> APIRouter:
     async def page(request: Request) -> HTMLResponse:
         """Render the Teach page with the form that grades traces."""
         return context.templates.page("teaching/grade_traces.html", context.words(request), limits=LIMITS)
+
+    @router.get("/marked-run", response_class=HTMLResponse)
+    async def marked_run(request: Request) -> HTMLResponse:
+        """Render the lab in which the marking view shows a student's run."""
+        page = context.templates.page("teaching/marked_run.html", context.words(request))
+        page.headers[POLICY_HEADER] = policy_for(("'self'", *context.trusted_framers))
+        return page
 
     @router.post("/api/uploads")
     async def create(request: Request) -> JSONResponse:

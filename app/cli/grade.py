@@ -13,6 +13,13 @@ from app.cli.dask_option import add_dask_option, pool_of
 from app.cli.files import ExpandPatterns, FileError, print_error
 from app.cli.grade_choices import LAYOUTS, ChoiceNeededError, add_choice_options, ask_for, choices_of
 from app.cli.grade_outputs import add_output_options, check_output_options, gradebook_people, write_grades
+from app.cli.grade_puzzle import (
+    add_marking_options,
+    add_puzzle_option,
+    grade_puzzle_runs,
+    puzzle_choices,
+    puzzle_warnings,
+)
 from app.cli.keys import add_key_options, key_of, local_key
 from app.cli.progress import ProgressBar
 from app.cli.table_files import add_encoding_option, roster_in, text_encoding
@@ -35,7 +42,7 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     """Add the `grade` subcommand."""
     parser = commands.add_parser(
         "grade",
-        help="score traces of a lesson",
+        help="score traces of a lesson or a puzzle",
         description=(
             "Replays each trace, and scores its goals and questions and the student's answers to generated problems. "
             "Signatures are checked with this computer's key, unless you give another. If it's unclear whose a file is "
@@ -50,6 +57,8 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
     parser.add_argument(
         "--from", dest="layout", choices=LAYOUTS, help="how the files are arranged (found from their names, if clear)"
     )
+    add_puzzle_option(parser)
+    add_marking_options(parser)
     add_choice_options(parser)
     add_output_options(parser)
     add_lesson_options(parser)
@@ -96,8 +105,8 @@ def _grade(chosen: argparse.Namespace) -> int:
     key = key_of(chosen) or local_key()
     roster = roster_in(chosen.roster, chosen.encoding)
     gradebook = gradebook_people(chosen)
-    submissions = _find(chosen, key)
-    choices = choices_of(chosen, submissions.assignments)
+    submissions = _find(chosen, key) if chosen.puzzle is None else grade_puzzle_runs(chosen)
+    choices = puzzle_choices(chosen, submissions, choices_of(chosen, submissions.assignments))
 
     def grade(found: Submissions) -> ClassGrades:
         grades = found.grades(choices, key, roster, gradebook, with_names=chosen.names)
@@ -107,13 +116,13 @@ def _grade(chosen: argparse.Namespace) -> int:
             raise ChoiceNeededError(needed, found.handed_in)
         return grades
 
-    if not chosen.tests:
+    if not chosen.tests and submissions.puzzle is None:
         # Ask before the replays, which take a minute for a large class.
         grade(_read(submissions, key))
         submissions = _replay(chosen, submissions, choices, key)
     grades = grade(submissions)
     write_grades(chosen, grades, submissions.sources)
-    for warning in _warnings(chosen, grades):
+    for warning in (*_warnings(chosen, grades), *puzzle_warnings(grades, choices)):
         print_error(warning)
     ask_for(grades.open_choices, submissions.handed_in)
     unreadable = [result for result in submissions.results if result.status == "unreadable"]
@@ -150,11 +159,15 @@ def _read(submissions: Submissions, key: bytes | None) -> Submissions:
     """Return the submissions with their signatures checked, which is enough to find the open choices."""
     from app.teaching.grading.attempts import exercises_by_scenario, judge_file
     from app.teaching.grading.judge import Grader
+    from app.teaching.grading.texts import Grades
     from app.teaching.grading.work import read_all
 
     inventory, exercises = submissions.inventory, exercises_by_scenario(submissions.assignments)
     attempts = {file: judge_file(exercises, key, file, only_signatures=True) for file in inventory.with_attempts}
-    return replace(submissions, results=read_all(Grader({}, key), inventory.traces), attempts=attempts)
+    results = read_all(Grader({}, key), inventory.traces)
+    if any(each.reason == Grades.needs_puzzle() for each in results) and not any(each.lesson for each in results):
+        raise FileError("these are runs of a puzzle, and grading them needs the puzzle's file: add --puzzle FILE")
+    return replace(submissions, results=results, attempts=attempts)
 
 
 def _replay(chosen: argparse.Namespace, submissions: Submissions, choices: Choices, key: bytes | None) -> Submissions:

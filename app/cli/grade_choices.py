@@ -73,7 +73,9 @@ def ask_for(open_choices: Sequence[OpenChoice], handed_in: Sequence[str]) -> Non
         ],
         "scenarios": [f"To count them, add --scenarios all. To count only the others, add: --scenarios {ids}"],
         "problems": ["To count them, add --problems 80. To leave them out, add: --problems 0"],
+        "names": ["Say whether each name is the student's own: --accept IDS or --refuse IDS, with commas, or all."],
     }
     for choice, own in groupby(open_choices, lambda each: each.choice):
-        for line in ("", *(each.says for each in own), *advice[choice]):
+        reasons = (f"{each.id}  {each.says}" if each.id else each.says for each in own)
+        for line in ("", *reasons, *advice[choice]):
             print_error(line)

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Final
 from app.cli.files import FileError, check_writable, print_error
 from app.cli.grade import add_lesson_options, assignments_for
 from app.cli.grade_choices import add_choice_options, choices_of
+from app.cli.grade_puzzle import add_puzzle_option, puzzle_of
 from app.cli.keys import add_key_options, key_of, local_folder
 from app.cli.table_files import add_encoding_option, roster_in
 from app.common import shell
@@ -23,6 +24,7 @@ BAD_INPUT: Final = 2
 SEED_LIMIT: Final = 2**32
 NO_KEY: Final = "signatures will not be checked: give --data-dir or --key to put the server's key into the archive"
 KEY_INSIDE: Final = "the archive holds the server's key: keep it from students"
+NAME_NOTE: Final = "tell students to type their name as Gradescope has it: a run with another name earns nothing"
 OWNERSHIP_NOTE: Final = (
     "traces that were recorded outside of a class don't name their owner: they count for the student who hands "
     "them in, and the result says so"
@@ -36,12 +38,14 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
         help="write an autograder for Gradescope",
         description=(
             "Writes a zip archive that Gradescope takes as the autograder of a lesson. It has no dependencies. If it "
-            "contains a key, it checks signatures, and only instructors may have it. With "
+            "contains a key, it checks signatures, and only instructors may have it. With --puzzle it gives the points "
+            "for a puzzle's goal, and shows the explanation for manual grading. With "
             "--program the archive grades a Raft that students wrote: it builds their code and runs all stages."
         ),
     )
     parser.add_argument("lesson", metavar="LESSON", nargs="?", help="id of the lesson")
     parser.add_argument("--out", metavar="PATH", help="where to (LESSON-autograder.zip)")
+    add_puzzle_option(parser)
     add_choice_options(parser)
     add_lesson_options(parser)
     parser.add_argument(
@@ -62,17 +66,19 @@ def register(commands: argparse._SubParsersAction[argparse.ArgumentParser]) -> N
 
 def execute(args: argparse.Namespace) -> int:
     """Write the archive and return the exit code."""
-    if args.lesson is None and not args.program:
-        print_error("orbital-raft: name a lesson, or say --program to grade what students wrote")
+    if args.lesson is None and not args.program and args.puzzle is None:
+        print_error("orbital-raft: name a lesson or a --puzzle, or say --program to grade what students wrote")
         return BAD_INPUT
     from app.learning.judging.rubric import RubricError
     from app.teaching.grading.formats.telling import number
     from app.teaching.grading.naming import RosterError
 
-    out = args.out or f"{'own-raft' if args.program else args.lesson}-autograder.zip"
+    name = args.puzzle.name.partition(".")[0] if args.puzzle else "own-raft" if args.program else args.lesson
+    out = args.out or f"{name}-autograder.zip"
+    build = _of_puzzle if args.puzzle else _of_programs if args.program else _of_lesson
     try:
         check_writable(out)
-        assignment, content, notes = _of_programs(args) if args.program else _of_lesson(args)
+        assignment, content, notes = build(args)
         Path(out).write_bytes(content)
     except (FileError, RosterError) as error:
         print_error(f"orbital-raft: {error}")
@@ -98,6 +104,18 @@ def _of_lesson(args: argparse.Namespace) -> tuple[GradedLesson, bytes, Sequence[
     _check_unsigned(assignment.rubric.unsigned, key)
     content = grade_package(assignment, key, roster_in(args.roster, args.encoding))
     return assignment, content, (NO_KEY if key is None else KEY_INSIDE, OWNERSHIP_NOTE)
+
+
+def _of_puzzle(args: argparse.Namespace) -> tuple[GradedLesson, bytes, Sequence[str]]:
+    """Build an autograder for a puzzle. Return the same triple as `_of_lesson`."""
+    from app.teaching.autograders.package import puzzle_package
+    from app.teaching.grading.puzzles import PuzzleGrader
+
+    puzzle = puzzle_of(args).puzzle
+    grader, notes = PuzzleGrader.of(puzzle, with_explanation=False), [NAME_NOTE]
+    if points := puzzle.terms.explain_points:
+        notes.append(f"for the explanation, enable manual grading in Gradescope, with {points:g} points")
+    return grader.assignment, puzzle_package(grader, roster_in(args.roster, args.encoding)), notes
 
 
 def _check_unsigned(percent: float | None, key: bytes | None) -> None:

@@ -82,6 +82,7 @@ from app.teaching.routes.lectures.pages import lecture_pages_router
 from app.teaching.routes.lectures.review import review_router
 from app.teaching.routes.lectures.socket import lecture_socket_router
 from app.teaching.routes.lti import ROUTERS as LTI_ROUTERS
+from app.teaching.routes.marking import marking_router
 from app.teaching.routes.scenario_access import ScenarioAccess
 from app.teaching.routes.tables import tables_router
 from app.teaching.routes.uploads import uploads_router
@@ -287,6 +288,7 @@ def routers(context: Context) -> Iterator[APIRouter]:
     yield course_pages_router(context)
     yield tables_router(context)
     yield uploads_router(context)
+    yield marking_router(context)
     yield homework_problems_router(context)
     yield dates_socket_router(context)
     yield reference_router(context)

@@ -78,6 +78,7 @@ ROUTES = {
     # Traces that an instructor uploads for grading.
     "POST /api/uploads": (KEY,),
     **dict.fromkeys([f"GET {U}{end}" for end in ("", "/grades", "/report/{}", "/runs/{}")], (KEY,)),
+    **dict.fromkeys([f"PUT {U}/puzzle", f"GET {U}/marking/{{}}", f"PATCH {U}/marks"], (KEY,)),
     **dict.fromkeys([f"PUT {U}/files/{{}}", f"POST {U}/start", f"POST {U}/export", f"DELETE {U}"], (KEY,)),
     # A course.
     f"GET {C}/welcome": (ANYBODY,),

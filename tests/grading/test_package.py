@@ -16,14 +16,16 @@ from app.cli import main
 from app.learning.judging.assignment import read_assignment, write_assignment
 from app.learning.judging.compile import assignments_of
 from app.learning.judging.rubric import read_rubric
-from app.teaching.autograders.package import grade_package, program_package
+from app.teaching.autograders.package import grade_package, program_package, puzzle_package
 from app.teaching.grading.choices import Choices
 from app.teaching.grading.judge import Grader
 from app.teaching.grading.naming import Person
+from app.teaching.grading.puzzle_files import grader_of
 from app.teaching.grading.stages import assignment_of_stages
 from tests.catalogue import built_in_lessons
 from tests.grading.classes import attempt, signed_page
 from tests.grading.gradescope import METADATA, Autograder, run_together
+from tests.grading.puzzle_runs import PUZZLE
 from tests.grading.sessions import KEY, LESSON, assignment, changed, session, signed
 
 NEW_IN_3_11 = {
@@ -57,8 +59,12 @@ def of_3_11(source: bytes) -> set[str]:
 
 @pytest.mark.parametrize(
     "content",
-    [lambda: grade_package(assignment()), lambda: program_package(assignment_of_stages(), "{}", "")],
-    ids=["lesson", "program"],
+    [
+        lambda: grade_package(assignment()),
+        lambda: program_package(assignment_of_stages(), "{}", ""),
+        lambda: puzzle_package(grader_of("two.puzzle.raft", PUZZLE), {}),
+    ],
+    ids=["lesson", "program", "puzzle"],
 )
 @pytest.mark.slow
 def test_package_uses_nothing_newer_than_python_3_10(content: Callable[[], bytes]) -> None:

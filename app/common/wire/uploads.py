@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Literal, TypedDict
 
+from app.common.wire.marking import ExplanationMark
+
 
 class UnusedFile(TypedDict):
     """A file that earns no points, and why. `student` is empty if it is unknown whose it is."""
@@ -101,8 +103,44 @@ class AmbiguousFiles(TypedDict):
 class OpenChoice(TypedDict):
     """A parameter of the query that the instructor has yet to choose, and one reason for that."""
 
-    choice: Literal["layout", "unsigned", "scenarios", "problems"]
+    choice: Literal["layout", "unsigned", "scenarios", "problems", "names"]
     says: str
+
+
+class PuzzleRow(TypedDict):
+    """A student's points for a puzzle. `run` is the ID of the run that counts, or empty if they have none.
+
+    The points for the `explanation` are None until it's marked. `report` is a part of that page's address.
+    """
+
+    name: str
+    is_late: bool
+    run: str
+    says: str
+    goal: float
+    explanation: float | None
+    total: float | None
+    report: int
+
+
+class TypedName(TypedDict):
+    """A run whose name may be another student's. `counts` is None until the instructor has decided that."""
+
+    id: str
+    says: str
+    counts: bool | None
+
+
+class PuzzleGrades(TypedDict):
+    """The grades of a puzzle, and the maximum for its `goal` and its `explanation`. `marks` are by run."""
+
+    id: str
+    title: str
+    goal: float
+    explanation: float
+    rows: list[PuzzleRow]
+    typed_names: list[TypedName]
+    marks: dict[str, ExplanationMark]
 
 
 class UploadGrades(TypedDict):
@@ -111,6 +149,7 @@ class UploadGrades(TypedDict):
     The `layout` is only a suggestion if it's among the `open_choices`, and then there are no `students`. `has_unsigned`
     says that some work can't be verified. An upload that `is_export` of a lecture or homework says itself what counts.
     If a scenario that counts `has_problems`, those give `problem_percent` of the points, and `problems` at most.
+    An upload `needs_puzzle` if it has runs of a puzzle, but not the puzzle's file.
     """
 
     layout: Literal["canvas", "moodle", "gradescope", "folders", "files"] | None
@@ -127,3 +166,5 @@ class UploadGrades(TypedDict):
     notes: list[str]
     has_unsigned: bool
     is_export: bool
+    puzzle: PuzzleGrades | None
+    needs_puzzle: bool

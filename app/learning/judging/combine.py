@@ -57,6 +57,10 @@ def combine(scenario: Scenario, results: Sequence[Result], rubric: Rubric) -> Co
     found = _traces_of(scenario, results)
     if not found:
         return None
+    if any(each.puzzle is not None for each in found):
+        # An explanation belongs to its run, so only one run counts.
+        best = max(found, key=_rank_puzzle_run)
+        return Combined(best, best, (best,), best.score)
 
     def worth(result: Result) -> tuple[bool, float, int]:
         return result.verified, result.would_score * _kept(result, rubric), -result.created
@@ -83,6 +87,13 @@ def combine(scenario: Scenario, results: Sequence[Result], rubric: Rubric) -> Co
         sources |= {id(each.trace) for each in goals if each.item.met}
     used = tuple(trace for trace in traces if trace is main or id(trace) in sources)
     return Combined(result, main, used, sum(each.points for each in counted))
+
+
+def _rank_puzzle_run(result: Result) -> tuple[bool, bool, int, int, str]:
+    """Rank a run by its goal, then by its number of notes, and then by its time."""
+    work = result.puzzle
+    is_solved, notes = (work.solved_at is not None, len(work.notes)) if work is not None else (False, 0)
+    return result.verified, is_solved, notes, result.created, result.file_digest
 
 
 def _traces_of(scenario: Scenario, results: Sequence[Result]) -> list[Result]:

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 from math import isclose
 from typing import Final, Literal
 
-from raft_core.notes import RunNote
+from raft_core.notes import PlacedNote, RunNote
 
 Signature = Literal["valid", "wrong", "missing", "unchecked", "none"]
 Status = Literal["verified", "not_signed", "not_verified", "unreadable", "not_graded"]
@@ -22,6 +22,7 @@ State = Literal["right", "wrong", "skipped", "undecided", "not_answered", "not_a
 been shown. `not_answered`: the student neither answered nor skipped it.
 """
 
+UNMARKED: Final = "not marked"
 SAYS_STATUS: Final[dict[str, str]] = {
     "verified": "verified",
     "replayed": "replayed",
@@ -75,6 +76,46 @@ class UntestedGoal(GoalResult):
     @property
     def state(self) -> str:
         return "not tested"
+
+
+@dataclass(slots=True, frozen=True)
+class MarkedGoal(GoalResult):
+    """The explanation of a puzzle, which a person marks. Until then, it has no `points`."""
+
+    points: float | None = None
+
+    @property
+    def state(self) -> str:
+        return UNMARKED if self.points is None else "marked"
+
+    @property
+    def earned(self) -> float:
+        return self.points or 0
+
+
+@dataclass(slots=True, frozen=True)
+class JudgedPuzzleRun:
+    """A run of a puzzle. `student` is the name that was typed before solving, and `says` the reason for the verdict.
+
+    `run` is the ID under which it's marked, and `mark` has those points. Runs that are the same apart from names have
+    the same `fingerprint`, unless that is empty.
+    """
+
+    student: str
+    run: str
+    task: str = ""
+    prompt: str = ""
+    says: str = ""
+    solved_at: int | None = None
+    notes: tuple[PlacedNote, ...] = ()
+    fingerprint: str = ""
+    mark: float | None = None
+    comment: str = ""
+
+    @property
+    def explanation(self) -> list[str]:
+        """The notes as lines of text."""
+        return [f"Event {each.position}: {text_of_note(each.note)}" for each in self.notes]
 
 
 @dataclass(slots=True, frozen=True)
@@ -169,11 +210,15 @@ class Result:
     fingerprint: str = ""
     edition: int = 0
     file_digest: str = ""
+    puzzle: JudgedPuzzleRun | None = None
 
     @property
     def reported_status(self) -> str:
-        """The status for grade files, which say "verified" only if both the replay and the signature were checked."""
-        if self.status != "verified" or self.signature == "valid":
+        """The status for grade files, which say "verified" only if both the replay and the signature were checked.
+
+        The run of a puzzle proves itself, and needs no signature.
+        """
+        if self.status != "verified" or self.signature == "valid" or self.puzzle is not None:
             return self.status
         return "replayed" if self.signature == "unchecked" else "reported"
 
@@ -181,6 +226,11 @@ class Result:
     def verified(self) -> bool:
         """Whether the trace counts. The rubric sets the credit for an unsigned trace."""
         return self.status in ("verified", "not_signed")
+
+    @property
+    def is_unmarked(self) -> bool:
+        """Whether the score lacks the points for an explanation that nobody has marked yet."""
+        return any(isinstance(goal, MarkedGoal) and goal.points is None for goal in self.goals)
 
     @property
     def would_score(self) -> float:

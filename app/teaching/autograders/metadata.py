@@ -12,7 +12,7 @@ from typing import Any, Final
 
 from app.learning.judging.assignment import GradedLesson, read_assignment
 from app.teaching.grading.formats.document import gradescope_results
-from app.teaching.roster_files.people import plain
+from app.teaching.roster_files.people import Person, plain
 
 ASSIGNMENT: Final = "assignment.json"
 
@@ -28,6 +28,7 @@ class Submission:
     created_s: int = 0
     names: frozenset[str] = frozenset()
     due_s: int | None = None
+    students: tuple[Person, ...] = ()
 
     def read_assignment(self, source: Path) -> GradedLesson:
         """Read the assignment in an autograder's folder, with the students' own due date if that is later."""
@@ -45,7 +46,11 @@ def read_submission(path: Path) -> Submission:
     names = {plain(str(user.get("name") or "")) for user in users}
     dates = [_time(date) for user in users if (date := (user.get("assignment") or {}).get("due_date"))]
     created_s = _time(document["created_at"])
-    return Submission(frozenset(people - {""}), created_s, frozenset(names - {""}), max(dates, default=None))
+    students = tuple(
+        Person(str(user.get("name") or ""), str(user.get("sid") or ""), email=str(user.get("email") or ""))
+        for user in users
+    )
+    return Submission(frozenset(people - {""}), created_s, frozenset(names - {""}), max(dates, default=None), students)
 
 
 def write_results(results: Path, graded: Callable[[], dict[str, Any]]) -> None:

@@ -1,4 +1,4 @@
-"""Self-contained Gradescope autograder archives, for lessons and for students' own programs."""
+"""Self-contained Gradescope autograder archives, for lessons, for puzzles and for students' own programs."""
 
 from __future__ import annotations
 
@@ -17,11 +17,14 @@ from app.learning.judging.assignment import GradedLesson, write_assignment
 from app.teaching.autograders.autograder import KEY, PROBLEMS, ROSTER
 from app.teaching.autograders.metadata import ASSIGNMENT
 from app.teaching.autograders.program_autograder import CHECK_STARTER, COURSE, STARTER
+from app.teaching.autograders.puzzle_autograder import CLASSMATES, HANDOUT
 from app.teaching.autograders.toolchains import LANGUAGES
 from app.teaching.grading.attempts import exercises_by_scenario
 from app.teaching.grading.naming import Person
+from app.teaching.grading.puzzles import PuzzleGrader
 
 ENTRY: Final = "app.teaching.autograders.autograder"
+PUZZLE_ENTRY: Final = "app.teaching.autograders.puzzle_autograder"
 PROGRAM_ENTRY: Final = "app.teaching.autograders.program_autograder"
 SYSTEM: Final = "app.checking.own_raft.system"
 """The package that chooses the module for the system that it runs on."""
@@ -30,6 +33,8 @@ WITH_INIT: Final = (SYSTEM, "app.common.texts")
 CORE: Final = "raft_core"
 NOT_FOR_GRADING: Final = ("export",)
 """Subpackages of the core that grading does not need."""
+FOR_PUZZLES: Final = ("export/__init__.py", "export/script.py")
+"""The modules in those that reading a puzzle needs."""
 TIMESTAMP: Final = (2025, 1, 1, 0, 0, 0)
 """A fixed timestamp for all entries, which makes archives reproducible."""
 EXECUTABLE: Final = 0o755
@@ -120,6 +125,13 @@ def grade_package(
     return _archive(assignment, SETUP, RUN, ENTRY, more)
 
 
+def puzzle_package(grader: PuzzleGrader, roster: Mapping[str, Person]) -> bytes:
+    """Build the autograder archive for a puzzle. It has neither the author's solution nor a key."""
+    classmates = json.dumps([asdict(each) for each in dict.fromkeys(roster.values())], ensure_ascii=False)
+    more = {HANDOUT: grader.handout.encode(), CLASSMATES: classmates.encode()}
+    return _archive(grader.assignment, SETUP, RUN, PUZZLE_ENTRY, more)
+
+
 def _describe_points(assignment: GradedLesson) -> str:
     total = assignment.possible_score
     parts = [f"  {part}: {each:.4g} ({each / total:.0%})\n" for part, each in assignment.parts.items() if each]
@@ -183,6 +195,7 @@ def _code(root: Path, entry: str) -> dict[str, bytes]:
         path.relative_to(root).as_posix(): path.read_bytes()
         for path in (root / CORE).rglob("*.py")
         if path.relative_to(root / CORE).parts[0] not in NOT_FOR_GRADING
+        or path.relative_to(root / CORE).as_posix() in FOR_PUZZLES
     }
     for path in _modules(root, entry):
         code[path.relative_to(root).as_posix()] = path.read_bytes()

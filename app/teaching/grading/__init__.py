@@ -6,7 +6,7 @@ core modules (`judge`, `sheet`, `sources`) depend only on the standard library, 
 
 A trace passes from `sources` through `judge` and `owners` into a `sheet`, which `formats` write. `owners` asks
 `layouts` and `submitters` who handed in each file. `weights`, `exercises` and `attempts` add the generated problems.
-`choices` has the defaults.
+`puzzles` and `typed_names` grade an instructor's puzzle instead of a lesson. `choices` has the defaults.
 
 Read `judge` first, and then `submissions`, which joins these steps for the command and for the page (`uploads`).
 """

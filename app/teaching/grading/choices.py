@@ -6,6 +6,7 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final, Literal, get_args
 
+from app.common.wire.marking import ExplanationMark
 from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.rubric import RubricError
 from app.teaching.grading.exercises import challenges_for
@@ -23,6 +24,7 @@ class Choices:
     By default, all `scenarios` of a lesson count, and `problems` give the same percentage of the points as in homework.
     `unsigned` is the percentage of its points that work earns if it can't be verified. It has no default other than the
     rubric's. `joins` maps the number of a bundle of files to that of an earlier one of the same student, or to itself.
+    For a puzzle, `typed_names` says by the ID of each `NameDoubt` whether its run counts, and `marks` are by run.
     """
 
     scenarios: Sequence[str] = ()
@@ -30,6 +32,8 @@ class Choices:
     unsigned: float | None = None
     layout: Layout | None = None
     joins: Mapping[int, int] = field(default_factory=dict)
+    typed_names: Mapping[str, bool] = field(default_factory=dict)
+    marks: Mapping[str, ExplanationMark] = field(default_factory=dict)
 
     @property
     def problem_percent(self) -> float:

@@ -69,10 +69,14 @@ class Grader:
         except TraceError as error:
             return _unreadable(file, content, error.message), None
         result = _header(file, trace, signature or check_signature(content, self.key))
+        if trace.notebook.puzzle is not None and not trace.header.lesson:
+            result = replace(result, status="not_graded", reason=Grades.needs_puzzle())
         return replace(result, file_digest=sha256(content.strip()).hexdigest()), trace
 
     def _grade(self, trace: Trace, result: Result) -> Result:
         lesson = trace.header.lesson.partition("/")[0]
+        if result.status == "not_graded":
+            return result
         if self.only is not None and lesson != self.only:
             made_in = Grades.other_lesson(repr(lesson)) if lesson else Grades.no_lesson()
             reason = _joined(made_in, Grades.only_one_lesson(repr(self.only)))
@@ -123,7 +127,7 @@ class Grader:
             goals=goals_of(assignment, scenario, replay, trace.header.given_until),
             answers=answers_of(assignment, scenario, replay, trace.header),
             claims=claims,
-            actions=_actions(trace, verification.steps) if self.detailed else (),
+            actions=actions_of(trace, verification.steps) if self.detailed else (),
             leader_periods=tuple(replay.leader_periods()),
             timed_acts=replay.timed_acts.count,
             revision=revision,
@@ -204,7 +208,8 @@ def _unreadable(file: str, content: bytes, reason: str) -> Result:
     )
 
 
-def _actions(trace: Trace, last: int) -> tuple[ClusterAction, ...]:
+def actions_of(trace: Trace, last: int) -> tuple[ClusterAction, ...]:
+    """Return a trace's interventions up to a position."""
     return tuple(
         ClusterAction(record.position, record.time_us, record.directive, record.who)
         for record in trace.records

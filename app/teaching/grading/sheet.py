@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 from app.learning.judging.assignment import GradedLesson
 from app.learning.judging.combine import Combined, combine
 from app.learning.judging.copies import MIN_TIMED_ACTIONS
-from app.learning.judging.results import ProblemResult, Result
+from app.learning.judging.results import JudgedPuzzleRun, ProblemResult, Result
 from app.learning.lessons.model import Scenario
 from app.teaching.grading.texts import Grades
 
@@ -75,6 +75,16 @@ class Sheet:
         return (self.trace_points + sum(problem.points for problem in self.problems)) * self.scale
 
     @property
+    def puzzle(self) -> JudgedPuzzleRun | None:
+        """The run that counts, if the assignment is a puzzle."""
+        return next((each.main.puzzle for each in self.combined.values()), None)
+
+    @property
+    def is_unmarked(self) -> bool:
+        """Whether the score isn't final, because an explanation is waiting to be marked."""
+        return any(each.result.is_unmarked for each in self.combined.values())
+
+    @property
     def penalty(self) -> float:
         """The scaled points that were deducted for late or unsigned work."""
         traces = sum(combined.result.score - combined.points for combined in self.combined.values())
@@ -114,7 +124,9 @@ class Sheet:
     def timed_runs(self) -> dict[str, Result]:
         """The runs that another student could only match by copying, by a key that identical runs share."""
         timed = (result for result in self.results if result.verified and result.timed_acts >= MIN_TIMED_ACTIONS)
-        return {f"{result.scenario} {result.digest}": result for result in timed}
+        puzzles = {each.puzzle.fingerprint: each for each in self.results if each.verified and each.puzzle is not None}
+        puzzles.pop("", None)
+        return {f"{result.scenario} {result.digest}": result for result in timed} | puzzles
 
 
 @dataclass(slots=True, frozen=True)
@@ -137,6 +149,11 @@ class Book:
     def possible(self) -> float:
         """The highest possible score on any sheet. Sheets differ if students worked on different revisions."""
         return max((sheet.possible for sheet in self.sheets), default=0)
+
+    @property
+    def has_puzzle(self) -> bool:
+        """Whether the assignment is a puzzle."""
+        return any(sheet.puzzle is not None for sheet in self.sheets)
 
     @property
     def has_unchecked_signatures(self) -> bool:

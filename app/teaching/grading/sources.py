@@ -38,6 +38,7 @@ MAX_DEPTH: Final = 2
 """The maximum archive nesting: students' archives inside the course's archive."""
 SUFFIXES: Final = (".jsonl", ".json")
 PAGE_SUFFIXES: Final = (".html", ".htm")
+SCRIPT_SUFFIXES: Final = (".raft", ".raft.txt")
 TRACE: Final = b'"orbital-raft-trace"'
 """A marker in the first line of every trace."""
 FIRST_BYTES: Final = 1_024
@@ -140,6 +141,8 @@ class Inventory:
     passed_over: list[str] = field(default_factory=list)
     metadata: list[Source] = field(default_factory=list)
     gradings: list[Source] = field(default_factory=list)
+    scripts: list[Source] = field(default_factory=list)
+    """The skipped files that may be a puzzle."""
 
     @property
     def with_attempts(self) -> list[Source]:
@@ -159,6 +162,8 @@ class Inventory:
             self.traces.append(replace(source, problem=Grades.page_damaged()))
         elif name not in COMPANIONS:
             self.passed_over.append(source.name)
+            if name.lower().endswith(SCRIPT_SUFFIXES):
+                self.scripts.append(source)
 
 
 def find(given: Sequence[str]) -> Iterator[Source]:
@@ -184,7 +189,7 @@ def take_inventory(given: Sequence[str], zip_encoding: str = "utf-8") -> Invento
             _scan_file(Source(path, zip_encoding=zip_encoding), inventory, is_given=True)
         else:
             raise SourceError(f"there is no file {name}")
-        for sources in (inventory.traces, inventory.metadata, inventory.gradings):
+        for sources in (inventory.traces, inventory.metadata, inventory.gradings, inventory.scripts):
             sources[:] = [source if source.given else replace(source, given=name) for source in sources]
     return inventory
 

@@ -13,8 +13,10 @@ from app.teaching.grading.choices import Choices, scenario_names
 from app.teaching.grading.formats.exports import PLATFORMS
 from app.teaching.grading.judge import apply_choice
 from app.teaching.grading.lecture import LectureGrading
+from app.teaching.grading.name_doubts import NameDoubt, find_name_doubts
 from app.teaching.grading.naming import Naming
 from app.teaching.grading.owners import Owned, owners_of
+from app.teaching.grading.puzzles import PuzzleGrader
 from app.teaching.grading.sheet import Book, book_of
 from app.teaching.grading.sources import Inventory, Source
 from app.teaching.grading.submitters import Ambiguity, Bundle, list_files
@@ -24,24 +26,25 @@ from app.teaching.roster_files.people import Person
 
 
 class OpenChoice(NamedTuple):
-    """A field of `Choices` that the instructor has to fill in, and one reason for that."""
+    """A field of `Choices` that the instructor has to fill in, and one reason for that. A doubt has an `id`."""
 
-    choice: Literal["layout", "unsigned", "scenarios", "problems"]
+    choice: Literal["layout", "unsigned", "scenarios", "problems", "names"]
     says: str
+    id: str = ""
 
     def prevents(self, form: str) -> bool:
         """Return whether grades can't be written in a format yet.
 
         Work that nobody handed in changes only the maximum. Most formats show that, but a platform's grade is scaled.
         """
-        return self.choice in ("layout", "unsigned") or form in PLATFORMS
+        return self.choice in ("layout", "unsigned", "names") or form in PLATFORMS
 
 
 @dataclass(slots=True, frozen=True)
 class ClassGrades:
     """The students' sheets and names, what is known about whose each file is, and what is yet to be chosen.
 
-    `assignments` are the ones that count.
+    `assignments` are the ones that count. `name_doubts` are the runs of a puzzle that may be another student's.
     """
 
     book: Book
@@ -50,6 +53,7 @@ class ClassGrades:
     assignments: Mapping[str, GradedLesson]
     attempts: Mapping[Source, Outcomes]
     open_choices: Sequence[OpenChoice]
+    name_doubts: Sequence[NameDoubt] = ()
 
     @property
     def name_error(self) -> str:
@@ -105,7 +109,8 @@ class Submissions:
     """The files that were handed in, and one result for each trace in the inventory, before its signature is applied.
 
     If the files are the export of a lecture or homework, `lecture` is its grading, and has the same `assignments`.
-    `attempts` has the judged attempts at generated problems in the files of saved work.
+    `attempts` has the judged attempts at generated problems in the files of saved work. With a `puzzle`, that is the
+    only assignment.
     """
 
     inventory: Inventory
@@ -113,6 +118,7 @@ class Submissions:
     lecture: LectureGrading | None = None
     results: Sequence[Result] = ()
     attempts: Mapping[Source, Outcomes] = field(default_factory=dict)
+    puzzle: PuzzleGrader | None = None
 
     @property
     def handed_in(self) -> list[str]:
@@ -139,6 +145,8 @@ class Submissions:
 
         `key` makes the pseudonyms unguessable.
         """
+        if self.puzzle is not None:
+            return self._of_puzzle(self.puzzle, choices, Naming(with_names, roster, key), gradebook)
         if self.lecture is not None:
             return self._of_export(self.lecture, choices, Naming(with_names, roster, key), gradebook)
         lessons = {name.rpartition("/")[0] for name in self.handed_in}
@@ -172,6 +180,28 @@ class Submissions:
         open_choices += [*counted._find_unsigned(key), *counted._find_unused(choices, book)]
         naming = Naming(with_names, {**roster, **owned.people}, key)
         return ClassGrades(book.with_late_marks(owned.late), naming, owned, assignments, attempts, open_choices)
+
+    def _of_puzzle(
+        self, puzzle: PuzzleGrader, choices: Choices, naming: Naming, gradebook: Sequence[Person]
+    ) -> ClassGrades:
+        """Grade a puzzle, whose runs need no signature, but must have their own student's name."""
+        results = [puzzle.with_mark(each, choices.marks) for each in self.results]
+        owned = owners_of(self.inventory, results, naming.roster, gradebook, choices)
+        naming = replace(naming, roster={**naming.roster, **owned.people})
+        sources = {id(result): source.submitted for source, result in zip(self.inventory.traces, results, strict=True)}
+        doubts = find_name_doubts(owned, sources, [*naming.roster.values(), *gradebook], choices.typed_names)
+        refused = {
+            id(result): puzzle.with_mark(puzzle.refuse(result, doubt.reason, f"run-{doubt.id}"), choices.marks)
+            for doubt in doubts
+            for result in doubt.results
+            if not doubt.counts
+        }
+        traces = [(student, refused.get(id(result), result)) for student, result in owned.traces]
+        book = book_of(traces, self.assignments).with_late_marks(owned.late)
+        open_choices = [OpenChoice("layout", says) for says in owned.sorting.doubts] or [
+            OpenChoice("names", each.describe(naming), each.id) for each in doubts if each.counts is None
+        ]
+        return ClassGrades(book, naming, owned, self.assignments, {}, open_choices, doubts)
 
     def _of_export(
         self, lecture: LectureGrading, choices: Choices, naming: Naming, gradebook: Sequence[Person]

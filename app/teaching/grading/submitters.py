@@ -52,7 +52,9 @@ class _File:
     @cached_property
     def written_name(self) -> str:
         """The name in the file: its signed participant, the name that was typed, or an unsigned participant."""
-        return self.participant or self.source.author or self.results[0].participant
+        # The name in a puzzle's run decides its variation, so it's the only one that a student can't change later.
+        solver = next((each.puzzle.student for each in self.results if each.puzzle is not None), "")
+        return solver or self.participant or self.source.author or self.results[0].participant
 
     @cached_property
     def file_name(self) -> str:
@@ -314,7 +316,9 @@ def _submitters(file: _File, layout: Layout, *, is_loose: bool) -> list[Submitte
         return [Submitter(name, person, "participant" if file.participant else "place")]
     if layout == "folders":
         [(_, person)] = file.entry.students
-        return [Submitter(person.name, person, "place", file.written_name, file.file_name)]
+        # The name in a puzzle's run is compared with the folder's student later, by `name_doubts`.
+        written_name = "" if any(each.puzzle for each in file.results) else file.written_name
+        return [Submitter(person.name, person, "place", written_name, file.file_name)]
     return [Submitter(key, person, "platform") for key, person in file.entry.students]
 
 

@@ -49,6 +49,19 @@ class Grades(Texts):
     fault = Text("Orbital Raft failed on it ({fault}); please report this")
     not_counted = Text("the scenario {scenario} does not count")
 
+    needs_puzzle = Text("it's a run of a puzzle, and grading it needs the puzzle's file")
+    not_a_puzzle = Text("it isn't a student's run of a puzzle")
+    bad_puzzle = Text("{file} can't be used as the puzzle: {reason}")
+    several_puzzles = Text("These files are different puzzles, and only one can be graded at a time: {files}")
+    other_name = Text("This run was made under another student's name, so it earns nothing.")
+    unclear_name = Text(
+        "The name that was typed before solving doesn't clearly match the student who handed in this run. "
+        "It earns nothing unless the instructor accepts it."
+    )
+    name_doubt = Text("{student} handed in {file}, which was solved under the name “{typed}”.")
+    same_puzzle_run = Text("{names}: the same run, apart from the servers' names. They may have worked together.")
+    unmarked = Text("These students have no total yet, because their explanations aren't marked: {names}")
+
     file_too_large = Text("the file is larger than {size} MB; a recorded session takes a few kilobytes")
     page_too_large = Text("the page's recording unpacks to more than {size} MB")
     page_damaged = Text("the file is damaged or cut off; ask the student to save it again")

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Annotated, Final
 
 from fastapi import APIRouter, Query, Request
@@ -10,7 +11,6 @@ from starlette.responses import HTMLResponse, JSONResponse, Response
 
 from app.common.http.own_pages import check_type
 from app.common.http.request_body import read_body
-from app.common.security import POLICY_HEADER, policy_for
 from app.lab.routes.log_imports import SERVER_TAG
 from app.learning.practice.documents import translate
 from app.teaching.context import Context
@@ -49,28 +49,26 @@ class Announcement(Body):
     files: list[AnnouncedFile] = Field(min_length=1, max_length=MAX_FILES)
 
 
+def find_upload(auth: Auth, context: Context, request: Request, identity: str) -> TraceUpload:
+    """Return an upload to the instructor. Raises RequestError."""
+    auth.check_instructor(request)
+    return context.uploads.find(identity)
+
+
+def upload_status(context: Context, request: Request, upload: TraceUpload, code: int = 200) -> JSONResponse:
+    """Return the response with an upload's progress."""
+    return JSONResponse(translate(upload.status, context.words(request)), code, headers=NO_STORE)
+
+
 def uploads_router(context: Context) -> APIRouter:
-    """Create the routes. All but the pages need the instructor key."""
+    """Create the routes. All but the page need the instructor key."""
     router, auth, uploads = APIRouter(), Auth(context), context.uploads
-
-    def find(request: Request, identity: str) -> TraceUpload:
-        auth.check_instructor(request)
-        return uploads.find(identity)
-
-    def status(request: Request, upload: TraceUpload, code: int = 200) -> JSONResponse:
-        return JSONResponse(translate(upload.status, context.words(request)), code, headers=NO_STORE)
+    find, status = partial(find_upload, auth, context), partial(upload_status, context)
 
     @router.get("/grade", response_class=HTMLResponse)
     async def page(request: Request) -> HTMLResponse:
         """Render the Teach page with the form that grades traces."""
         return context.templates.page("teaching/grade_traces.html", context.words(request), limits=LIMITS)
-
-    @router.get("/marked-run", response_class=HTMLResponse)
-    async def marked_run(request: Request) -> HTMLResponse:
-        """Render the lab in which the marking view shows a student's run."""
-        page = context.templates.page("teaching/marked_run.html", context.words(request))
-        page.headers[POLICY_HEADER] = policy_for(("'self'", *context.trusted_framers))
-        return page
 
     @router.post("/api/uploads")
     async def create(request: Request) -> JSONResponse:
@@ -134,7 +132,7 @@ def uploads_router(context: Context) -> APIRouter:
         """Return the grades as a file."""
         upload = find(request, identity)
         wanted = await auth.body(request, ExportRequest, 2 * MAX_TABLE_BYTES)
-        file = await uploads.run(upload, jobs.exported_file, query.choices, wanted, context.words(request).tag)
+        file = await uploads.export(upload, query.choices, wanted, context.words(request).tag)
         return JSONResponse(file, headers=NO_STORE)
 
     return router

@@ -1,5 +1,7 @@
 // Generated from wire.uploads by `make frame-types`. Do not edit.
 
+/** @import { ExplanationMark } from "./marking.js" */
+
 /**
  * A file that earns no points, and why. `student` is empty if it is unknown whose it is.
  * @typedef {object} UnusedFile
@@ -95,8 +97,43 @@
 /**
  * A parameter of the query that the instructor has yet to choose, and one reason for that.
  * @typedef {object} OpenChoice
- * @property {"layout"|"unsigned"|"scenarios"|"problems"} choice
+ * @property {"layout"|"unsigned"|"scenarios"|"problems"|"names"} choice
  * @property {string} says
+ */
+
+/**
+ * A student's points for a puzzle. `run` is the ID of the run that counts, or empty if they have none.
+ *
+ * The points for the `explanation` are None until it's marked. `report` is a part of that page's address.
+ * @typedef {object} PuzzleRow
+ * @property {string} name
+ * @property {boolean} is_late
+ * @property {string} run
+ * @property {string} says
+ * @property {number} goal
+ * @property {number|null} explanation
+ * @property {number|null} total
+ * @property {number} report
+ */
+
+/**
+ * A run whose name may be another student's. `counts` is None until the instructor has decided that.
+ * @typedef {object} TypedName
+ * @property {string} id
+ * @property {string} says
+ * @property {boolean|null} counts
+ */
+
+/**
+ * The grades of a puzzle, and the maximum for its `goal` and its `explanation`. `marks` are by run.
+ * @typedef {object} PuzzleGrades
+ * @property {string} id
+ * @property {string} title
+ * @property {number} goal
+ * @property {number} explanation
+ * @property {PuzzleRow[]} rows
+ * @property {TypedName[]} typed_names
+ * @property {{[key: string]: ExplanationMark}} marks
  */
 
 /**
@@ -105,6 +142,7 @@
  * The `layout` is only a suggestion if it's among the `open_choices`, and then there are no `students`. `has_unsigned`
  * says that some work can't be verified. An upload that `is_export` of a lecture or homework says itself what counts.
  * If a scenario that counts `has_problems`, those give `problem_percent` of the points, and `problems` at most.
+ * An upload `needs_puzzle` if it has runs of a puzzle, but not the puzzle's file.
  * @typedef {object} UploadGrades
  * @property {"canvas"|"moodle"|"gradescope"|"folders"|"files"|null} layout
  * @property {OpenChoice[]} open_choices
@@ -120,4 +158,6 @@
  * @property {string[]} notes
  * @property {boolean} has_unsigned
  * @property {boolean} is_export
+ * @property {PuzzleGrades|null} puzzle
+ * @property {boolean} needs_puzzle
  */

@@ -69,8 +69,9 @@ class Column:
 def column_of(book: Book, title: str | None) -> Column:
     """Return the scores for a single lesson. The column's default title is that of the lesson."""
     name = title or (book.sheets[0].assignment.title if book.sheets else "Orbital Raft")
-    points = {sheet.student: sheet.score for sheet in book.sheets}
-    feedback = {sheet.student: _feedback(sheet) for sheet in book.sheets}
+    final = [sheet for sheet in book.sheets if not sheet.is_unmarked]
+    points = {sheet.student: sheet.score for sheet in final}
+    feedback = {sheet.student: _feedback(sheet) for sheet in final}
     return Column(name, book.possible if book.sheets else None, points, feedback=feedback)
 
 
@@ -79,6 +80,9 @@ def _feedback(sheet: Sheet) -> str:
     for scenario, result in sheet.scenarios:
         if result is None:
             told.append(f"{scenario.title}: not handed in.")
+        elif result.puzzle is not None:
+            told += [f"{each.title}: {number(each.earned)} of {number(each.worth)}." for each in result.goals]
+            told += filter(None, (result.reason, result.puzzle.comment))
         elif result.verified:
             told.append(f"{scenario.title}: {number(result.score)} of {number(result.possible)}.")
         else:

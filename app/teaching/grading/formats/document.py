@@ -5,7 +5,16 @@ from __future__ import annotations
 from dataclasses import asdict
 from typing import Any, Final
 
-from app.learning.judging.results import AnswerResult, GoalResult, ProblemResult, Result, UntestedGoal
+from app.learning.judging.results import (
+    UNMARKED,
+    AnswerResult,
+    GoalResult,
+    JudgedPuzzleRun,
+    ProblemResult,
+    Result,
+    UntestedGoal,
+    text_of_note,
+)
 from app.learning.lessons.model import Scenario
 from app.teaching.grading.formats.telling import (
     answer_says,
@@ -38,7 +47,7 @@ def _sheet(sheet: Sheet, naming: Naming) -> dict[str, Any]:
     return {
         "student": naming.shown(sheet.student),
         "lesson": sheet.assignment.lesson,
-        "score": number(sheet.score),
+        "score": None if sheet.is_unmarked else number(sheet.score),
         "possible": number(sheet.possible),
         "days_late": sheet.days_late,
         **({"marked_late": True} if sheet.is_marked_late else {}),
@@ -70,7 +79,7 @@ def _counted(sheet: Sheet, scenario: Scenario, result: Result | None, naming: Na
         return {"score": 0, "possible": possible, "trace": None}
     others = [trace for trace in sheet.combined[scenario.id].used if trace is not sheet.main_trace(scenario)]
     return {
-        "score": number(result.score),
+        "score": None if result.is_unmarked else number(result.score),
         "possible": possible,
         "trace": _result(result, naming),
         "also_from": [_result(trace, naming) for trace in others],
@@ -97,7 +106,13 @@ def _result(result: Result, naming: Naming) -> dict[str, Any]:
             {**asdict(answer), "worth": number(answer.worth), "earned": number(answer.earned)}
             for answer in result.answers
         ],
+        **({"puzzle": _puzzle(result.puzzle)} if result.puzzle is not None else {}),
     }
+
+
+def _puzzle(work: JudgedPuzzleRun) -> dict[str, Any]:
+    notes = [{"position": each.position, "says": text_of_note(each.note)} for each in work.notes]
+    return {"run": work.run, "notes": notes, "mark": work.mark, "comment": work.comment}
 
 
 def gradescope_document(sheet: Sheet) -> dict[str, Any]:
@@ -120,6 +135,12 @@ def _summary(sheet: Sheet) -> list[str]:
     for scenario, result in sheet.scenarios:
         lines.append(f"{scenario.title}: {result_says(result) if result is not None else 'no trace was handed in.'}")
         lines += [f"  {claim}" for claim in (result.claims if result is not None else ())]
+    if sheet.is_unmarked:
+        lines.append("The explanation hasn't been marked yet, so its points aren't included.")
+    if sheet.puzzle is not None and sheet.puzzle.notes:
+        lines += [sheet.puzzle.prompt or "Notes:", *(f"  {line}" for line in sheet.puzzle.explanation)]
+    if sheet.puzzle is not None and sheet.puzzle.comment:
+        lines.append(f"Comment: {sheet.puzzle.comment}")
     if sheet.problems:
         lines.append(problems_says(sheet))
     for result in sheet.uncounted:
@@ -137,7 +158,7 @@ def _tests(sheet: Sheet, scenario: Scenario, result: Result | None) -> list[dict
         worth = sheet.assignment.possible(scenario) * sheet.scale
         return [_test(scenario.title, 0, worth, says)]
     result = without_spoilers(scenario, result)
-    goals = [_goal(scenario, goal, result, sheet.scale) for goal in result.goals]
+    goals = [_goal(scenario, goal, result, sheet.scale) for goal in result.goals if goal.state != UNMARKED]
     return goals + [_answer(scenario, answer, result, sheet.scale) for answer in result.answers]
 
 

@@ -38,6 +38,7 @@ class ExportTexts(Texts):
         "{platform} can't identify any of these students. Add its gradebook, or a roster with IDs, logins or addresses"
     )
     no_scores = Text("there are no scores to export")
+    nothing_marked = Text("there are no totals to export yet. Mark the explanations first")
     not_from_moodle = Text(
         "this isn't a Moodle gradebook, which has an ID number or email address, and columns such as “Lab 1 (Real)”"
     )

@@ -67,6 +67,8 @@ def export(form: str, book: Book, naming: Naming, destination: Destination) -> E
         return Export(write[form](book, naming))
     if len({sheet.assignment.lesson for sheet in book.sheets}) > 1:
         raise ExportError(Parts.one_lesson_only(form))
+    if book.sheets and all(sheet.is_unmarked for sheet in book.sheets):
+        raise ExportError(ExportTexts.nothing_marked())
     # A name in the traces may be an ID or a login, but only a gradebook can confirm that.
     unlisted = called if destination.gradebook is not None else Person
     people = {sheet.student: naming.roster.get(sheet.student) or unlisted(sheet.student) for sheet in book.sheets}

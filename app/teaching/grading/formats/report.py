@@ -14,7 +14,7 @@ from typing import Final
 from app.common.data import data_folder
 from app.common.languages import ENGLISH, Words, load_languages
 from app.common.templates import Templates
-from app.learning.judging.results import ClusterAction, Result
+from app.learning.judging.results import ClusterAction, Result, text_of_note
 from app.learning.lessons.model import Scenario
 from app.teaching.grading.formats.telling import number, seconds, without_spoilers
 from app.teaching.grading.naming import Naming
@@ -115,6 +115,9 @@ def _render(lessons: Sequence[LessonSection], title: str, naming: Naming, words:
         lessons=lessons,
         several=len(sheets) > 1 or len(sheets[0].scenarios) > 1 or bool(sheets[0].problems),
         score=score,
+        is_unmarked=any(each.is_unmarked for each in sheets),
+        is_puzzle=any(each.puzzle for each in sheets),
+        text_of_note=text_of_note,
         penalty=number(sum(each.penalty for each in sheets)),
         possible=sum(each.possible for each in sheets),
         created=max(each.created for each in sheets),

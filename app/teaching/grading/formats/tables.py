@@ -7,7 +7,7 @@ import io
 from collections.abc import Iterable, Sequence
 from typing import Final
 
-from app.learning.judging.results import SAYS_STATUS, Result
+from app.learning.judging.results import SAYS_STATUS, UNMARKED, Result
 from app.teaching.grading.formats.telling import (
     SAYS_STATE,
     answer_says,
@@ -28,6 +28,7 @@ FORMULA: Final = ("=", "+", "-", "@", "\t", "\r")
 """Prefixes that make a spreadsheet evaluate a cell. They are escaped because students choose their own names."""
 NUMBERED: Final = ("student", "lesson", "scenario", "kind", "item", "title", "points", "worth", "state")
 COLUMNS: Final = (*NUMBERED, "position", "time", "says", "trace", "signature", "days_late")
+PUZZLE_COLUMNS: Final = ("goal", "verdict", "explanation", "mark", "comment", "run")
 
 
 def table_text(book: Book, naming: Naming) -> str:
@@ -38,13 +39,23 @@ def table_text(book: Book, naming: Naming) -> str:
     notes = [*book_notes(book, naming)]
     if book.has_unchecked_signatures:
         notes.append("Signatures were not checked.")
+    lines += [line for sheet in book.sheets for line in _explanation(sheet, naming)]
     return "\n".join([*lines, *(["", *notes] if notes else [])]) + "\n"
+
+
+def _explanation(sheet: Sheet, naming: Naming) -> list[str]:
+    """Return a paragraph with a student's notes on a puzzle, and the comment on them."""
+    work = sheet.puzzle
+    if work is None or not (work.notes or work.comment):
+        return []
+    lines = [*work.explanation, *([f"Comment: {work.comment}"] if work.comment else [])]
+    return ["", f"{naming.shown(sheet.student)} ({work.run}):", *(f"  {line}" for line in lines)]
 
 
 def _row(sheet: Sheet, naming: Naming) -> list[str]:
     handed_in = [result for _, result in sheet.scenarios if result is not None]
     verified = sum(result.verified for result in handed_in)
-    remarks = []
+    remarks = ["explanation not marked"] if sheet.is_unmarked else []
     if sheet.unverified:
         remarks.append(f"{len(sheet.unverified)} not verified")
     if unsigned := sum(result.status == "not_signed" for result in sheet.results):
@@ -56,7 +67,7 @@ def _row(sheet: Sheet, naming: Naming) -> list[str]:
     return [
         naming.shown(sheet.student),
         sheet.assignment.lesson,
-        f"{number(sheet.score)}",
+        f"{number(sheet.score)}{'+?' if sheet.is_unmarked else ''}",
         f"{number(sheet.possible)}",
         f"{verified}/{len(sheet.assignment.scenarios)}",
         f"{len(sheet.results)}",
@@ -85,14 +96,15 @@ def book_notes(book: Book, naming: Naming) -> Iterable[str]:
 def comparison_notes(book: Book, naming: Naming) -> Iterable[str]:
     """Yield the notes that concern several students: different maximums, and runs that may be copies."""
     yield from revision_notes(book)
+    same_run = Grades.same_puzzle_run if book.has_puzzle else Grades.same_run
     for students in book.twins:
-        yield Grades.same_run(", ".join(naming.shown(student) for student in students))
+        yield same_run(", ".join(naming.shown(student) for student in students))
     for student, participant in book.notes:
         yield Grades.run_of_another(student=naming.shown(student), participant=naming.shown(participant))
 
 
 def _says(result: Result) -> str:
-    return f"{SAYS_STATUS[result.reported_status]}, {result.reason}"
+    return result.reason if result.puzzle else f"{SAYS_STATUS[result.reported_status]}, {result.reason}"
 
 
 def _file(result: Result, naming: Naming) -> str:
@@ -128,16 +140,28 @@ def _cell(value: object) -> object:
 
 
 def totals_csv(book: Book, naming: Naming) -> str:
-    """Return a CSV with one row per student and lesson. It has a column `late` if a platform has marked anybody so."""
-    header = ("student", "id", "login", "email", "lesson", "points", "possible", "late")
-    rows = []
+    """Return a CSV with one row per student and lesson. It has a column `late` if a platform has marked anybody so.
+
+    A puzzle adds the `PUZZLE_COLUMNS`, and has no points for a student whose explanation isn't marked.
+    """
+    has_late, has_puzzle = any(sheet.is_marked_late for sheet in book.sheets), book.has_puzzle
+    header = ["student", "id", "login", "email", "lesson", "points", "possible", *(["late"] if has_late else [])]
+    rows: list[Sequence[object]] = [[*header, *(PUZZLE_COLUMNS if has_puzzle else ())]]
     for sheet in book.sheets:
         person = naming.person(sheet.student) if naming.with_names else Person("")
-        points = number(sheet.score), number(sheet.possible)
+        points = "" if sheet.is_unmarked else number(sheet.score), number(sheet.possible)
         known = (naming.shown(sheet.student), person.id, person.login, person.email)
-        rows.append((*known, sheet.assignment.lesson, *points, "late" if sheet.is_marked_late else ""))
-    has_late = any(sheet.is_marked_late for sheet in book.sheets)
-    return csv_text(row if has_late else row[:-1] for row in (header, *rows))
+        late = ["late" if sheet.is_marked_late else ""] if has_late else []
+        rows.append((*known, sheet.assignment.lesson, *points, *late, *(_puzzle_cells(sheet) if has_puzzle else ())))
+    return csv_text(rows)
+
+
+def _puzzle_cells(sheet: Sheet) -> Sequence[object]:
+    [(_, result)] = sheet.scenarios
+    if result is None or (work := result.puzzle) is None:
+        return 0, " ".join(map(result_says, sheet.results)), "", "", "", ""
+    mark = "" if work.mark is None else number(work.mark)
+    return number(result.goals[0].earned), work.says, "\n".join(work.explanation), mark, work.comment, work.run
 
 
 def items_csv(book: Book, naming: Naming) -> str:
@@ -172,9 +196,9 @@ def _items(sheet: Sheet, naming: Naming) -> Iterable[Sequence[object]]:
             continue
         end = (SAYS_STATUS[result.reported_status], result.signature, rubric.days_late(result.created))
         for goal in result.goals:
-            points = goal.earned if result.verified else 0
+            earned = "" if goal.state == UNMARKED else number(goal.earned if result.verified else 0)
             told = (goal.state, goal.position, seconds(goal.time_us), goal_says(goal))
-            yield (*begin, "goal", goal.id, goal.title, number(points), number(goal.worth), *told, *end)
+            yield (*begin, "goal", goal.id, goal.title, earned, number(goal.worth), *told, *end)
         for answer in result.answers:
             points = answer.earned if result.verified else 0
             decided = (answer.decided_position, seconds(answer.decided_us))

@@ -8,6 +8,7 @@ from typing import Final
 from app.learning.judging.results import AnswerResult, GoalResult, Result
 from app.learning.lessons.model import Scenario
 from app.learning.lessons.spoilers import Spoilers, Withheld
+from app.teaching.grading.naming import Naming
 from app.teaching.grading.sheet import Book, Sheet
 from app.teaching.grading.texts import Grades
 
@@ -106,6 +107,8 @@ def answer_says(answer: AnswerResult) -> str:
 def result_says(result: Result) -> str:
     """Describe a trace's verification status."""
     reason = result.reason
+    if result.puzzle is not None:
+        return result.puzzle.says
     if result.status != "verified":
         return _STATUS_TEXTS[result.status](reason)
     if not reason:
@@ -135,3 +138,9 @@ def revision_notes(book: Book) -> list[str]:
         for lesson, found in totals.items()
         if len(found) > 1
     ]
+
+
+def unmarked_notes(book: Book, naming: Naming) -> list[str]:
+    """Return a sentence about the students whose total is left out, if there are any."""
+    names = [naming.shown(sheet.student) for sheet in book.sheets if sheet.is_unmarked]
+    return [Grades.unmarked("; ".join(names))] if names else []

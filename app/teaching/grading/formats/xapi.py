@@ -8,7 +8,7 @@ from datetime import UTC, datetime
 from typing import Any, Final
 from uuid import NAMESPACE_URL, uuid5
 
-from app.learning.judging.results import Result, UntestedGoal
+from app.learning.judging.results import UNMARKED, Result, UntestedGoal
 from app.learning.lessons.model import Scenario
 from app.teaching.grading.formats.telling import number
 from app.teaching.grading.naming import Naming
@@ -44,6 +44,8 @@ def _of_sheet(sheet: Sheet, naming: Naming) -> Iterator[dict[str, Any]]:
         yield _statement(
             actor, "answered", f"{lesson}/{problem.id}", (problem.title, "question"), found, problem.earned_s
         )
+    if sheet.is_unmarked:
+        return
     score = _score(sheet.score, sheet.possible)
     yield _statement(actor, "scored", lesson, (sheet.assignment.title, "course"), score, sheet.created)
 
@@ -51,7 +53,7 @@ def _of_sheet(sheet: Sheet, naming: Naming) -> Iterator[dict[str, Any]]:
 def _of_trace(actor: dict[str, Any], path: str, scenario: Scenario, result: Result) -> Iterator[dict[str, Any]]:
     at = result.created
     for goal in result.goals:
-        if goal.given or isinstance(goal, UntestedGoal):
+        if goal.given or isinstance(goal, UntestedGoal) or goal.state == UNMARKED:
             continue
         score = {"raw": number(goal.earned), "min": 0, "max": number(goal.worth)}
         found = {"success": goal.met, **({"score": score} if goal.worth else {})}
@@ -63,7 +65,7 @@ def _of_trace(actor: dict[str, Any], path: str, scenario: Scenario, result: Resu
         found = {"success": answer.state == "right", "response": answer.choice}
         yield _statement(actor, "answered", f"{path}/{answer.id}", (answer.prompt, "question"), found, at)
     done = all(goal.met for goal in result.goals if goal.required)
-    found = {"completion": done, **_score(result.score, result.possible)}
+    found = {"completion": done, **({} if result.is_unmarked else _score(result.score, result.possible))}
     yield _statement(actor, "completed", path, (scenario.title, "lesson"), found, at)
 
 

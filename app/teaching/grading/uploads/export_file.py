@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from base64 import b64encode
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Final, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
@@ -16,8 +16,10 @@ from app.teaching.grading.formats.dashboard import zipped
 from app.teaching.grading.formats.export_texts import ExportError
 from app.teaching.grading.formats.exports import PLATFORMS, Destination, export, people_in
 from app.teaching.grading.formats.files import ENDINGS, files_of
+from app.teaching.grading.formats.telling import unmarked_notes
 from app.teaching.grading.naming import RosterError, read_roster
 from app.teaching.grading.submissions import ClassGrades
+from app.teaching.grading.texts import Grades
 from app.teaching.grading.uploads.texts import UploadTexts
 from app.teaching.roster_files.people import Person
 
@@ -65,12 +67,16 @@ def file_of(found: ClassGrades, wanted: ExportRequest, language: str) -> Exporte
     try:
         if wanted.form in PLATFORMS and len({each.assignment.lesson for each in found.book.sheets}) > 1:
             raise ExportError(UploadTexts.one_lesson())
-        notes: Sequence[str] = ()
+        notes = unmarked_notes(found.book, found.naming)
+        if wanted.roster or wanted.gradebook:
+            # These may show that a name is another student's, which the page couldn't know.
+            refused = (each for each in found.name_doubts if each.is_anothers and not each.counts)
+            notes += (Grades.sentences(first=each.describe(found.naming), second=each.reason) for each in refused)
         if wanted.form in ENDINGS:
             content = zipped(files_of(wanted.form, found.book, found.naming))
         else:
             exported = export(wanted.form, found.book, found.naming, destination)
-            content, notes = exported.text.encode(), exported.notes
+            content, notes = exported.text.encode(), [*notes, *exported.notes]
     except ExportError as error:
         raise error.as_request_error("bad_export", "body") from None
     words = load_languages().words(language)

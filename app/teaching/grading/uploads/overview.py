@@ -27,6 +27,7 @@ from app.teaching.grading.sheet import Sheet
 from app.teaching.grading.submissions import ClassGrades, Submissions
 from app.teaching.grading.submitters import Ambiguity
 from app.teaching.grading.texts import Grades
+from app.teaching.grading.uploads.puzzle_overview import puzzle_overview
 from app.teaching.grading.uploads.texts import UploadTexts
 
 
@@ -48,7 +49,7 @@ def overview_of(submissions: Submissions, grades: ClassGrades, choices: Choices)
     has_unsigned = any(each.signature in ("wrong", "missing") and each.status != "not_graded" for each in book.results)
     return {
         "layout": None if is_export else sorting.layout,
-        "open_choices": [{"choice": choice, "says": says} for choice, says in grades.open_choices],
+        "open_choices": [{"choice": each.choice, "says": each.says} for each in grades.open_choices],
         "scenarios": list(_columns(submissions, grades)),
         "students": list(students.values()),
         "possible": number(sum(each.possible_score for each in assignments)),
@@ -67,6 +68,8 @@ def overview_of(submissions: Submissions, grades: ClassGrades, choices: Choices)
             else has_unsigned or any(each.has_unsigned_answers for each in book.sheets)
         ),
         "is_export": is_export,
+        "puzzle": puzzle_overview(submissions.puzzle, book, grades, choices) if submissions.puzzle else None,
+        "needs_puzzle": any(each.reason == Grades.needs_puzzle() for each in submissions.results),
     }
 
 
@@ -176,7 +179,7 @@ def _unused_files(submissions: Submissions, grades: ClassGrades) -> list[UnusedF
     found = [
         (names.get(result.file, result.file), grades.naming.shown(student), result_says(result))
         for student, result in _owned_results(grades)
-        if not result.verified and result.reason != Grades.not_counted(result.scenario)
+        if not result.verified and result.reason not in (Grades.not_counted(result.scenario), Grades.needs_puzzle())
     ]
     found += [(name, "", UploadTexts.not_a_trace()) for name in submissions.inventory.passed_over]
     return [{"file": file, "student": student, "says": says} for file, student, says in dict.fromkeys(found)]

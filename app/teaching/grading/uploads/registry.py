@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import logging
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from time import time
@@ -14,16 +14,21 @@ from typing import Final, Literal
 from app.common.errors import RequestError
 from app.common.monitoring.logging_json import LOGGER
 from app.common.security import new_token
+from app.common.wire.course.grades import ExportedFile
+from app.common.wire.marking import ExplanationMark
 from app.common.wire.uploads import UploadStatus
 from app.common.workers import Workers
 from app.learning.judging.compile import assignments_of
 from app.learning.judging.results import Result
 from app.learning.lessons.history import LessonHistory
 from app.teaching.grading.attempts import Outcomes, exercises_by_scenario, judge_file
+from app.teaching.grading.choices import Choices
 from app.teaching.grading.judge import Grader
+from app.teaching.grading.puzzles import PuzzleGrader
 from app.teaching.grading.sources import Source
 from app.teaching.grading.submissions import Submissions
 from app.teaching.grading.uploads import jobs
+from app.teaching.grading.uploads.export_file import ExportRequest
 from app.teaching.grading.uploads.files import UploadedFiles, delete_abandoned
 from app.teaching.grading.uploads.texts import UploadTexts
 from app.teaching.grading.work import MAX_BATCH_SIZE
@@ -46,6 +51,7 @@ class TraceUpload:
     done: int = 0
     total: int = 0
     error: str = ""
+    puzzle: PuzzleGrader | None = None
     replayed: jobs.Replayed | None = None
     task: asyncio.Task[None] | None = field(default=None, repr=False)
 
@@ -106,11 +112,44 @@ class Uploads:
         if upload.state == "receiving":
             upload.state, upload.task = "grading", asyncio.create_task(self._grade(upload, path))
 
+    async def add_puzzle(self, upload: TraceUpload, name: str, text: str) -> None:
+        """Grade an upload again, as runs of a puzzle."""
+        self._graded(upload)
+        upload.puzzle = await self._submit(jobs.read_added_puzzle, name, text)
+        if upload.state == "graded":
+            upload.state, upload.done, upload.replayed = "receiving", 0, None
+            await self.start(upload)
+
+    def mark(self, upload: TraceUpload, marks: Mapping[str, ExplanationMark]) -> None:
+        """Store marks by run. Marking a class takes hours, so the upload's time starts again."""
+        replayed = self._graded(upload)
+        if replayed.max_mark is None:
+            raise RequestError("no_puzzle", UploadTexts.no_puzzle(), where="upload", status=409)
+        if any((mark["points"] or 0) > replayed.max_mark for mark in marks.values()):
+            says = UploadTexts.too_many_points(f"{replayed.max_mark:g}")
+            raise RequestError("bad_mark", says, where="body.marks", status=422)
+        # A run has a second ID while its name is refused.
+        if len(merged := {**replayed.marks, **marks}) > 2 * upload.total:
+            raise RequestError("bad_mark", UploadTexts.too_many_marks(), where="body.marks", status=422)
+        upload.replayed, upload.expires_at = replace(replayed, marks=merged), int(time()) + KEEP_S
+
+    async def export(self, upload: TraceUpload, choices: Choices, wanted: ExportRequest, language: str) -> ExportedFile:
+        """Return the grades as a file. If its roster raises doubts about names, the page then asks about them."""
+        try:
+            return await self.run(upload, jobs.exported_file, choices, wanted, language)
+        except RequestError as error:
+            if error.where == "names":
+                upload.replayed = replace(self._graded(upload), listed=wanted)
+            raise
+
     async def run[*Ts, T](self, upload: TraceUpload, job: Callable[[jobs.Replayed, *Ts], T], *args: *Ts) -> T:
         """Run a job on the results of a graded upload."""
+        return await self._workers.submit(job, self._graded(upload), *args)
+
+    def _graded(self, upload: TraceUpload) -> jobs.Replayed:
         if upload.replayed is None:
             raise RequestError("not_graded", UploadTexts.not_graded(), where="upload", status=409)
-        return await self._workers.submit(job, upload.replayed, *args)
+        return upload.replayed
 
     async def delete(self, upload: TraceUpload) -> None:
         """Stop grading an upload, and delete its files and results."""
@@ -146,12 +185,14 @@ class Uploads:
             upload.state, upload.error = "failed", UploadTexts.failed()
 
     async def _replay(self, upload: TraceUpload, path: Path) -> jobs.Replayed:
-        submissions, named, notes = await self._submit(jobs.scan, path, self._key)
-        if submissions.lecture is None:
+        submissions, named, notes = await self._submit(jobs.scan, path, self._key, upload.puzzle)
+        puzzle = submissions.puzzle
+        has_lessons = submissions.lecture is None and puzzle is None
+        if has_lessons:
             history = self._history
             assignments = await asyncio.to_thread(assignments_of, history.catalogue, None, None, history, named)
             submissions = replace(submissions, assignments=assignments)
-        grader = Grader(submissions.assignments, self._key, detailed=True, defers_signatures=True)
+        grader = puzzle or Grader(submissions.assignments, self._key, detailed=True, defers_signatures=True)
         packed, traces = await asyncio.to_thread(jobs.Packed.of, grader), submissions.inventory.traces
         upload.total = len(traces)
         # Only as many jobs wait as can run, because a public job that waits for long is refused.
@@ -166,9 +207,10 @@ class Uploads:
         starts = range(0, len(traces), MAX_BATCH_SIZE)
         batches = await asyncio.gather(*(replay(traces[at : at + MAX_BATCH_SIZE]) for at in starts))
         results = [each for batch in batches for each in batch]
-        if submissions.lecture is None:
+        if has_lessons:
             submissions = replace(submissions, attempts=await self._judge_attempts(submissions, turns))
-        return jobs.Replayed(await asyncio.to_thread(jobs.Packed.of, submissions), results, notes, self._key)
+        max_mark = puzzle.max_mark if puzzle is not None else None
+        return jobs.Replayed(await asyncio.to_thread(jobs.Packed.of, submissions), results, notes, self._key, max_mark)
 
     async def _judge_attempts(self, submissions: Submissions, turns: asyncio.Semaphore) -> dict[Source, Outcomes]:
         """Judge the attempts at generated problems. A file whose answers take too long counts as having none."""

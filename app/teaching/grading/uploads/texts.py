@@ -26,4 +26,7 @@ class UploadTexts(Texts):
     failed = Text("The server failed to grade these files. Its log has the details.")
     choose_first = Text("{says} Make your choice on the page first.")
     no_page = Text("These files have no such report or replay.")
+    no_puzzle = Text("These files aren't being graded as a puzzle.")
+    too_many_points = Text("An explanation can earn at most {maximum} points.")
+    too_many_marks = Text("There are more marks than runs.")
     one_lesson = Text("Canvas and Moodle take one lesson at a time. Select scenarios from only one lesson.")

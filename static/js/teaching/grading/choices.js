@@ -18,6 +18,7 @@ import { muted } from "../shared/templates.js";
  * @property {string} problems the percentage for generated problems
  * @property {string} layout
  * @property {Record<string, string>} joins the bundle whose student each bundle of files counts for, by their numbers
+ * @property {Record<string, string>} names "accept" or "refuse", by the ID of a doubt about the name in a puzzle's run
  */
 
 /** @type {Record<string, string>} */
@@ -36,6 +37,7 @@ export function choicesIn(fields) {
     problems: fields.get("problems") ?? "",
     layout: fields.get("layout") ?? "",
     joins: Object.fromEntries(fields.getAll("join").map((pair) => pair.split("-"))),
+    names: Object.fromEntries(["accept", "refuse"].flatMap((says) => fields.getAll(says).map((id) => [id, says]))),
   };
 }
 
@@ -43,12 +45,13 @@ export function choicesIn(fields) {
  * Return the choices as the query that the server's routes take.
  * @param {Choices} choices
  */
-export function queryOf({ scenarios, unsigned, percent, problems, layout, joins }) {
+export function queryOf({ scenarios, unsigned, percent, problems, layout, joins, names }) {
   const fields = new URLSearchParams(scenarios.map((id) => ["scenario", id]));
   if (unsigned) fields.set("unsigned", PERCENTS[unsigned] ?? percent);
   if (problems) fields.set("problems", problems);
   if (layout) fields.set("layout", layout);
   for (const pair of Object.entries(joins)) fields.append("join", pair.join("-"));
+  for (const [id, decision] of Object.entries(names)) fields.append(decision, id);
   return fields.toString();
 }
 

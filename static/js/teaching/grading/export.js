@@ -42,16 +42,35 @@ async function fetchFile(path, state) {
 }
 
 /**
- * Download each student's total as a CSV file.
+ * Download each student's total as a CSV file. If the file has warnings, show them first.
  * @param {string} path the route that exports, with its query
  */
-export const saveTotals = async (path) => saveFile(await ask("POST", path, { form: "totals-csv" }));
+export async function saveTotals(path) {
+  /** @type {ExportedFile} */
+  const file = await ask("POST", path, { form: "totals-csv" });
+  if (file.notes.length === 0) return saveFile(file);
+  openDialog(t("Download the grades"), {
+    fields: () => warnings(file),
+    submit: t("Download anyway"),
+    onSubmit: () => Promise.resolve(saveFile(file)),
+  });
+}
+
+/** @param {ExportedFile} file */
+const warnings = ({ notes }) =>
+  html`
+    <div class="course-notes" role="alert">
+      <b>${t("Please check:")}</b>
+      <ul>${notes.map((note) => html`<li>${note}</li>`)}</ul>
+    </div>
+  `;
 
 /**
  * Open the dialog with all formats. It shows a file's warnings before it saves the file.
  * @param {string} path the route that exports, with its query
+ * @param {() => unknown} onOpenChoice called if a roster or gradebook raises a question that the page must ask
  */
-export function openExport(path) {
+export function openExport(path, onOpenChoice) {
   /** @type {State} */
   const state = { form: "canvas-csv", names: true, assignment: "", maximum: "", roster: null, ...SAFE_CHOICES };
   /** @type {ExportedFile|null} */
@@ -93,17 +112,14 @@ export function openExport(path) {
         }),
       ),
       !isForPlatform() && checkbox(t("Use names, not pseudonyms"), state, "names"),
-      withWarnings &&
-      html`
-        <div class="course-notes" role="alert">
-          <b>${t("Please check:")}</b>
-          <ul>${withWarnings.notes.map((note) => html`<li>${note}</li>`)}</ul>
-        </div>
-      `,
+      withWarnings && warnings(withWarnings),
     ],
     submit: () => withWarnings ? t("Download anyway") : t("Download"),
     async onSubmit() {
-      const file = withWarnings ?? await fetchFile(path, state);
+      const file = withWarnings ?? await fetchFile(path, state).catch((error) => {
+        if (error.code === "choice_needed") onOpenChoice();
+        throw error;
+      });
       if (withWarnings || file.notes.length === 0) return saveFile(file);
       withWarnings = file;
       return false;

@@ -27,12 +27,15 @@ import {
 } from "./choices.js";
 import { openExport, saveTotals } from "./export.js";
 import { layoutMenu, layoutQuestion } from "./layout.js";
+import { countUnmarked, markButton, puzzleQuestion, puzzleTable, typedNameChoices } from "./puzzle.js";
 
 /** @typedef {{id: string, choices: Choices, status: UploadStatus, grades: UploadGrades, isUpdating?: boolean}} Graded */
 /**
  * @typedef {object} Actions
  * @property {() => unknown} onChoice called after the choices have changed
  * @property {() => unknown} onDiscard
+ * @property {(run: string) => unknown} onMark opens the marking view at a run, or with "" at the first unmarked one
+ * @property {(file: File) => unknown} onPuzzle adds the puzzle's file
  * @property {(request: () => Promise<unknown>) => unknown} run shows the error if the request is rejected
  */
 
@@ -220,25 +223,29 @@ export const unusedFiles = (files) =>
  * @param {Actions} actions
  * @param {unknown} trouble
  */
-export function gradesView(graded, { onChoice, onDiscard, run }, trouble) {
+export function gradesView(graded, { onChoice, onDiscard, onMark, onPuzzle, run }, trouble) {
   const { id, choices, status, grades } = graded;
   const exportPath = () => `/uploads/${id}/export?${queryOf(choices)}`;
   const download = (/** @type {() => unknown} */ start) => () => askBeforeDownload(grades, choices, onChoice, start);
-  const disabled = grades.students.length === 0;
+  const { puzzle } = grades;
+  const needsPuzzle = grades.needs_puzzle && grades.scenarios.every(({ students }) => students === 0);
+  const disabled = grades.students.length === 0 || needsPuzzle;
   const kept = { count: grades.students.length, date: shownDate(status.expires_at) };
   const questions = grades.questions.slice(0, MAX_QUESTIONS).map((question) => missedQuestion(graded, question));
-  const question = layoutQuestion(grades, choices, onChoice);
+  const question = needsPuzzle ? puzzleQuestion(grades.notes, onPuzzle) : layoutQuestion(grades, choices, onChoice);
   const columns = () =>
     html`
       <div class="grading-columns">
         <div>
           ${layoutMenu(grades, choices, onChoice)}
-          ${scenarioChoices(grades, choices, onChoice)}
+          ${!puzzle && scenarioChoices(grades, choices, onChoice)}
           ${problemChoices(grades, choices, onChoice)}
-          ${table(graded)}
+          ${puzzle && !disabled ? puzzleTable(graded, puzzle, onMark) : table(graded)}
           ${listSection(t("Most-missed questions"), questions)}
         </div>
         <div>
+          ${grades.needs_puzzle && puzzleQuestion([], onPuzzle)}
+          ${puzzle && typedNameChoices(puzzle, choices, onChoice)}
           ${unusedChoices(grades, choices, onChoice)}
           ${signatureChoices(grades, choices, onChoice)}
           ${ambiguityChoices(grades.ambiguities, choices, onChoice)}
@@ -254,12 +261,13 @@ export function gradesView(graded, { onChoice, onDiscard, run }, trouble) {
         ${!question && muted(t("{count:student|students}. The server keeps the files and grades until {date}.", kept))}
       </div>
       <div class="course-actions">
+        ${puzzle && markButton(puzzle, onMark)}
         ${button(t("Download CSV"), download(() => run(() => saveTotals(exportPath()))), {
-          look: "primary",
+          look: !(puzzle && countUnmarked(puzzle) > 0) && "primary",
           icon: "download",
           disabled,
         })}
-        ${button(t("Other formats…"), download(() => openExport(exportPath())), { disabled })}
+        ${button(t("Other formats…"), download(() => openExport(exportPath(), onChoice)), { disabled })}
         ${button(t("Delete, and grade other files"), onDiscard)}
       </div>
     </header>

@@ -5,13 +5,17 @@
 /** @import { ChosenFile } from "./upload.js" */
 /** @import { Limits, Progress } from "./upload_form.js" */
 
-import { ApiError, ask, onRejection } from "../../api/client.js";
-import { html, render } from "../../page/html.js";
+import { ApiError, ask, onRejection, readText } from "../../api/client.js";
+import { MIB } from "../../input/file_size.js";
+import { html, mount, render } from "../../page/html.js";
 import { t } from "../../words/translate.js";
+import { openMarking } from "../marking/marking.js";
 import { byId } from "../shared/form.js";
 import { watchInstructor } from "../shared/instructor.js";
 import { choicesIn, queryOf } from "./choices.js";
 import { gradesView } from "./grades.js";
+import { forgetOldMarks, keepMarks, missingMarks } from "./kept_marks.js";
+import { studentsToMark } from "./puzzle.js";
 import { announce, droppedFiles, sendFiles } from "./upload.js";
 import { createKeyForm, dropZone, progressBar } from "./upload_form.js";
 
@@ -21,6 +25,12 @@ const [teachPage, form, gradesPage] = ["teach", "upload", "grades"].map(byId);
 /** @type {Limits} */
 const limits = JSON.parse(form.dataset.limits ?? "");
 const keyForm = createKeyForm();
+const markingPage = mount(html`
+  <main class="page course marking-page" hidden>
+    <h1 class="vh">${t("Grades")}</h1>
+  </main>
+`);
+gradesPage.after(markingPage);
 
 /**
  * The work on one upload. A late response changes only its own object, which the page may no longer show.
@@ -31,6 +41,7 @@ const keyForm = createKeyForm();
  * @property {UploadStatus} [status]
  * @property {UploadGrades} [grades]
  * @property {boolean} [isUpdating]
+ * @property {string|null} [marked] the run in the marking view, if that is open
  */
 
 /** @type {Grading|null} */
@@ -38,6 +49,8 @@ let current = null;
 /** @type {ApiError|null} */
 let error = null;
 let hasKey = false;
+/** @type {(() => unknown)|null} */
+let closeMarking = null;
 
 function draw() {
   const trouble = html`<div class="trouble" role="alert">${
@@ -47,13 +60,47 @@ function draw() {
   const { status, grades, progress } = grading ?? {};
   const wasHidden = gradesPage.hidden;
   teachPage.hidden = Boolean(grades);
-  gradesPage.hidden = !grades;
+  drawMarking(grading);
+  gradesPage.hidden = !grades || !markingPage.hidden;
   const content = !hasKey ? keyForm : progress ? progressBar(progress, discard) : dropZone(limits, grade);
   render(html`${!grades && trouble}${content}`, form);
   if (!grading || !status || !grades) return;
-  const actions = { onChoice: () => attempt(grading, () => loadGrades(grading)), onDiscard: discard, run };
+  const onChoice = () => attempt(grading, () => loadGrades(grading));
+  const onMark = (/** @type {string} */ marked) => {
+    grading.marked = marked;
+    draw();
+  };
+  const actions = { onChoice, onDiscard: discard, onMark, onPuzzle: addPuzzle, run };
   render(gradesView({ ...grading, status, grades }, actions, trouble), gradesPage);
   if (wasHidden) gradesPage.querySelector("h1")?.focus();
+}
+
+/**
+ * Open or close the marking view.
+ * @param {Grading|null} grading
+ */
+function drawMarking(grading) {
+  const puzzle = grading?.grades?.puzzle;
+  const students = puzzle && typeof grading.marked === "string" ? studentsToMark(puzzle) : [];
+  markingPage.hidden = students.length === 0;
+  if (!grading || !puzzle || markingPage.hidden) {
+    closeMarking?.();
+    return void (closeMarking = null);
+  }
+  const path = `/uploads/${grading.id}`;
+  closeMarking ??= openMarking(markingPage, {
+    title: puzzle.title,
+    name: puzzle.id,
+    students,
+    first: grading.marked ?? "",
+    load: (run) => ask("GET", `${path}/marking/${run}?${queryOf(grading.choices)}`),
+    async save(run, mark) {
+      keepMarks(puzzle, { [run]: mark });
+      grading.status = await ask("PATCH", `${path}/marks`, { marks: { [run]: mark } });
+    },
+    onStudent: (run) => select(Object.assign(grading, { marked: run })),
+    onDone: () => attempt(Object.assign(grading, { marked: null }), () => loadGrades(grading)),
+  });
 }
 
 /**
@@ -80,7 +127,9 @@ const run = (step) => current && attempt(current, step);
 /** @param {Grading|null} grading */
 function select(grading) {
   current = grading;
-  const fragment = grading?.id ? `#upload=${grading.id}&${queryOf(grading.choices)}`.replace(/&$/, "") : "";
+  const fields = grading &&
+    [`upload=${grading.id}`, queryOf(grading.choices), grading.marked && `mark=${grading.marked}`];
+  const fragment = grading?.id ? `#${fields?.filter(Boolean).join("&")}` : "";
   history.replaceState(null, "", location.pathname + fragment);
 }
 
@@ -136,7 +185,24 @@ async function loadGrades(grading) {
   draw();
   const request = ask("GET", `/uploads/${grading.id}/grades?${query}`);
   const grades = await request.finally(() => grading.isUpdating &&= !isLatest());
-  if (isLatest()) grading.grades = grades;
+  if (!isLatest()) return;
+  const marks = grades.puzzle ? missingMarks(grades.puzzle) : {};
+  if (Object.keys(marks).length === 0) return void (grading.grades = grades);
+  await ask("PATCH", `/uploads/${grading.id}/marks`, { marks });
+  await loadGrades(grading);
+}
+
+/**
+ * Grade the upload again, as runs of a puzzle.
+ * @param {File} file
+ */
+function addPuzzle(file) {
+  const grading = current;
+  return grading && attempt(grading, async () => {
+    await ask("PUT", `/uploads/${grading.id}/puzzle`, { name: file.name, text: await readText(file, MIB) });
+    grading.grades = undefined;
+    await follow(grading);
+  });
 }
 
 /** Delete the upload, and return to the form. */
@@ -153,20 +219,24 @@ function acceptsDrop(event) {
   if (!event.dataTransfer?.types.includes("Files") || document.querySelector("dialog")) return false;
   // Otherwise the browser would leave the page, and open the file.
   event.preventDefault();
-  return hasKey && !current;
+  return hasKey && (!current || Boolean(current.grades?.needs_puzzle));
 }
 
 addEventListener("dragover", (event) => form.classList.toggle("dragged-over", acceptsDrop(event)));
 addEventListener("dragleave", ({ relatedTarget }) => relatedTarget || form.classList.remove("dragged-over"));
 addEventListener("drop", (event) => {
   form.classList.remove("dragged-over");
-  if (acceptsDrop(event) && event.dataTransfer) void grade(droppedFiles(event.dataTransfer));
+  if (!acceptsDrop(event) || !event.dataTransfer) return;
+  void (current ? addPuzzle(event.dataTransfer.files[0]) : grade(droppedFiles(event.dataTransfer)));
 });
+forgetOldMarks();
 
 watchInstructor((isKnown) => {
   const fields = new URLSearchParams(location.hash.slice(1));
   const id = fields.get("upload") ?? "";
-  const grading = current = isKnown && /^[\w.-]+$/.test(id) ? { id, choices: choicesIn(fields) } : null;
+  const grading = current = isKnown && /^[\w.-]+$/.test(id)
+    ? { id, choices: choicesIn(fields), marked: fields.get("mark") }
+    : null;
   [hasKey, error] = [isKnown, null];
   draw();
   if (grading) return void attempt(grading, () => follow(grading));

@@ -31,6 +31,9 @@ const NEIGHBORS = [1, 2, -1];
 /** @type {Record<string, number>} */
 const STEPS = { PageDown: 1, PageUp: -1 };
 
+/** Without a mouse, the focus would open a keyboard on the screen, which covers the student's work. */
+const canHover = () => matchMedia("(hover: hover)").matches;
+
 let styles = /** @type {Promise<void>|undefined} */ (undefined);
 
 /**
@@ -109,7 +112,7 @@ class MarkingView {
     if (!step || event.isComposing || event.ctrlKey || event.metaKey || document.querySelector("dialog[open]")) return;
     event.preventDefault();
     event.stopImmediatePropagation();
-    this.#go(this.#index + step);
+    this.#go(this.#index + step, true);
   }
 
   /** Return whether the typed points are valid. If they aren't, return the focus to them. */
@@ -125,7 +128,7 @@ class MarkingView {
    * @param {number} index
    * @param {boolean} [movesFocus]
    */
-  #go(index, movesFocus = true) {
+  #go(index, movesFocus = canHover()) {
     if (!this.#options.students[index] || !this.#mayLeave()) return;
     void this.#saver.flush();
     void this.#show(index, movesFocus);
@@ -135,7 +138,7 @@ class MarkingView {
    * @param {number} index
    * @param {boolean} [movesFocus]
    */
-  async #show(index, movesFocus = true) {
+  async #show(index, movesFocus = canHover()) {
     this.#index = index;
     const { students, onStudent } = this.#options;
     const [student, neighbors] = [students[index], NEIGHBORS.flatMap((by) => students[index + by] ?? [])];
@@ -157,8 +160,7 @@ class MarkingView {
       }
       if (each !== student) continue;
       this.#draw();
-      // A keyboard on the screen would cover the student's work.
-      if (movesFocus && matchMedia("(hover: hover)").matches) this.#focusMark();
+      if (movesFocus) this.#focusMark();
     }
   }
 
@@ -197,6 +199,9 @@ class MarkingView {
 
   async #finish() {
     if (!this.#mayLeave()) return;
+    await this.#saver.flush();
+    // The grades would lack a mark. But if the assignment is gone, there is nothing to wait for.
+    if (this.#saver.error && this.#saver.error.status !== 404) return;
     await this.close();
     this.#options.onDone();
   }

@@ -16,6 +16,7 @@ import { muted } from "../shared/templates.js";
 export const POINTS_FIELD = "marking-points";
 /** From app/common/wire/marking.py. */
 const MAX_COMMENT = 2_000;
+const MAX_NAMES = 5;
 
 /**
  * Return the typed points, null if there are none, or NaN if they aren't valid.
@@ -26,6 +27,15 @@ export function pointsIn({ points }, maximum) {
   const text = points.normalize("NFKC").trim().replace(",", ".");
   if (text === "") return null;
   return /^(\d+\.?\d*|\.\d+)$/.test(text) && Number(text) <= maximum ? Number(text) : NaN;
+}
+
+/** @param {string[]} students */
+function sameRuns(students) {
+  const [names, count] = [enumeration(students.slice(0, MAX_NAMES)), students.length - MAX_NAMES];
+  const says = count > 0
+    ? t("Same run, apart from names: {names}, and {count} more", { names, count })
+    : t("Same run, apart from names: {names}", { names });
+  return html`<p class="marking-same">${says}</p>`;
 }
 
 /**
@@ -52,13 +62,12 @@ export function workView(sheet, goTo) {
       ${recording && solved_at !== null &&
         button(t("Show the goal"), () => goTo({ position: solved_at }), { look: "sm" })}
     </div>
-    ${same_run.length > 0 &&
-      html`<p class="marking-same">${t("Same run, apart from names: {names}", { names: enumeration(same_run) })}</p>`}
     ${!recording && muted(t("This run can't be shown."))}
     <h3>${prompt || t("The student's notes")}</h3>
     ${notes.length > 0
       ? html`<ol class="marking-notes">${notes}</ol>`
       : muted(t("The student didn't write any notes."))}
+    ${same_run.length > 0 && sameRuns(same_run)}
   `;
 }
 
@@ -75,6 +84,7 @@ export function markFields({ maximum, may_mark }, typed, onInput) {
     ${maximum > 0 && may_mark &&
       field(t("Points for the explanation, out of {maximum}", values), typed, "points", {
         id: POINTS_FIELD,
+        fieldClass: "field marking-points",
         inputmode: "decimal",
         enterkeyhint: "next",
         "aria-invalid": isInvalid && "true",
@@ -84,7 +94,7 @@ export function markFields({ maximum, may_mark }, typed, onInput) {
     ${maximum > 0 && !may_mark && muted(t("This run can't earn points for its explanation."))}
     ${field(t("Comment for the student"), typed, "comment", {
       id: "marking-comment",
-      rows: 3,
+      rows: 2,
       maxlength: MAX_COMMENT,
       onInput,
     })}

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import hashlib
 import secrets
 import sys
 from dataclasses import dataclass, replace
@@ -24,9 +23,9 @@ from app.common.texts import Errors, Legal, Pages, Parts
 from app.common.wire.server import FailedTest
 from app.common.workers import Workers
 from app.lab.live.directives import run_directive
+from app.lab.live.handouts import find_variation, is_handout
 from app.lab.live.lesson_actions import resume_action
 from app.lab.live.notes import set_notebook
-from app.lab.live.puzzle_rules import PuzzleRefusals, refusing_puzzle
 from app.lab.live.recording import is_signed
 from app.lab.live.replay import best_version_of, read, replay, verified
 from app.lab.live.room import SLICE_S, Room
@@ -37,11 +36,10 @@ from app.learning.lessons.model import is_private
 from raft_core.edition import rules_in
 from raft_core.notes import Notebook
 from raft_core.phrase import Phrases
-from raft_core.practice.puzzles.authored import read_puzzle
 from raft_core.script import Script, ScriptError, parse
 from raft_core.script.notes import Annotation, annotate
 from raft_core.script.parse import parse_for_lesson
-from raft_core.script.puzzles import MAX_STUDENT, SetPuzzle
+from raft_core.script.puzzles import MAX_STUDENT
 from raft_core.script.words import MAX_BYTES
 from raft_core.sim.intervention import ChangeLink
 from raft_core.sim.scenario import EDITION, Scenario
@@ -132,10 +130,7 @@ async def open_room(
         if request.lesson is not None or request.scenario is not None:
             legal = Legal.script_or_lesson()
             raise RequestError("bad_body", Errors.script_and_lesson(), where="body", legal=legal, status=422)
-        text = request.script
-        if request.student:
-            text = await workers.submit(script_for_student, text, request.student)
-        return await _from_script(text, request.edition, builder)
+        return await _from_script(request.script, request.edition, builder, request.student)
     if request.lesson is not None:
         return _from_lesson(request.lesson, request.scenario, builder)
     if request.scenario is not None:
@@ -212,29 +207,13 @@ def _parse_script(text: str, edition: int) -> Script:
         raise RequestError("bad_script", error.message, where=where, legal=error.legal, status=422) from None
 
 
-def script_for_student(text: str, student: str) -> str:
-    """Return a student's variation of a puzzle. Raises RequestError. This runs its start, so use a worker."""
-    with refusing_puzzle():
-        return read_puzzle(text).script_for(student)
-
-
-def _check_not_handout(script: Script, text: str) -> None:
-    """Raise RequestError if a script is a puzzle without a student or a solution. The error describes the puzzle."""
-    for action in (each.action for each in reversed(script.directives)):
-        if isinstance(action, SetPuzzle) and not action.terms.student:
-            key = hashlib.sha256(text.encode()).hexdigest()[:16]
-            details = {"puzzle": {"key": key, "title": script.title}}
-            raise RequestError("needs_name", PuzzleRefusals.needs_name(), where="student", status=422, details=details)
-        if not isinstance(action, Annotation):
-            return
-
-
-async def _from_script(text: str, edition: int, builder: _Builder) -> Room:
-    """Create a room and run a script in it. Refused directives have no effect."""
+async def _from_script(text: str, edition: int, builder: _Builder, student: str = "") -> Room:
+    """Create a room and run a script, or a student's variation of a handout. Refused directives have no effect."""
     try:
         job = partial(_parse_script, text, edition)
         script = await builder.workers.submit(job) if len(text) > SMALL_SCRIPT else job()
-        _check_not_handout(script, text)
+        if student or is_handout(script):
+            return await _from_script(await find_variation(script, text, student), edition, builder)
         # A script that only sets up a cluster, as the Set up panel writes it, is still a sandbox.
         is_setup = all(isinstance(action, ChangeLink) for action in script.doings)
         room = builder.sandbox(script.scenario, builder.words(Pages.sandbox() if is_setup else Pages.script()))

@@ -35,6 +35,7 @@ class PuzzleRefusals(Texts):
     not_here = Text("A puzzle can only be made in your own sandbox.")
     needs_name = Text("This puzzle needs a student's name.")
     condition = Text("The condition isn't valid: {reason}")
+    no_handout = Text("This script isn't a puzzle's handout for students.")
     no_puzzle = Text("This isn't a student's puzzle.")
 
 

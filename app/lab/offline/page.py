@@ -32,6 +32,7 @@ WITHOUT_LESSON: Final = {
     "views/lesson/panel.js": "export const createLessonPanel = null;",
     "views/question/registry.js": "export const kindOf = null;",
     "input/move_menus.js": "export const moveMenu = null;",
+    "raft/puzzles.js": "export const kindsOf = null;",
     "room/acted.js": """
         export const countDone = null; export const doneBefore = null;
         export const precedes = null; export const withAct = null;

@@ -62,11 +62,7 @@ def puzzles_router(context: LabContext) -> APIRouter:
     router = APIRouter()
     jobs = JobLimit(context.settings.max_jobs)
 
-    async def answer[Body: BaseModel](
-        request: Request, model: type[Body], example: str, job: Callable[[Body, Words], object]
-    ) -> JSONResponse:
-        check_origin(request, context.settings, Errors.origin_cannot_open)
-        body = await parse_body(request, model, example)
+    async def answer[Body](request: Request, body: Body, job: Callable[[Body, Words], object]) -> JSONResponse:
         async with jobs.queue(request):
             document = await context.workers.for_visitor(address_of(request)).submit(job, body, context.words(request))
         return JSONResponse(document, headers={"Cache-Control": "no-store"})
@@ -74,12 +70,14 @@ def puzzles_router(context: LabContext) -> APIRouter:
     @router.post("/api/puzzles/offer")
     async def offered(request: Request) -> JSONResponse:
         """Return the named goals that a run reaches after a start, and the kinds of move that it uses."""
-        return await answer(request, OfferRequest, OFFER_EXAMPLE, describe_offer)
+        check_origin(request, context.settings, Errors.origin_cannot_open)
+        return await answer(request, await parse_body(request, OfferRequest, OFFER_EXAMPLE), describe_offer)
 
     @router.post("/api/puzzles")
     async def made(request: Request) -> JSONResponse:
         """Prove a puzzle, and return the author's file and the handout for students. Nothing is stored."""
-        return await answer(request, MakePuzzleRequest, MAKE_EXAMPLE, describe_puzzle)
+        check_origin(request, context.settings, Errors.origin_cannot_open)
+        return await answer(request, await parse_body(request, MakePuzzleRequest, MAKE_EXAMPLE), describe_puzzle)
 
     @router.get("/api/puzzles/ready")
     async def ready(request: Request) -> JSONResponse:

@@ -10,18 +10,17 @@ import { fetchSheet } from "../page/load_stylesheet.js";
 import { readJson, storedKeys, writeJson } from "../page/storage.js";
 import { t } from "../words/translate.js";
 import { readName, saveName } from "./saved_work.js";
+import { PUZZLES_KEY } from "./stored_work.js";
 
 /** @typedef {{key: string, title: string, script: string}} Handout */
 /** @typedef {{handout: Handout, name: string, seat: Seat, script?: string}} Attempt */
 /** @typedef {(wanted: Record<string, unknown>) => Promise<Seat>} OpenRoom */
 
-const PREFIX = "orbital-raft.puzzle.";
-
 /**
  * @param {Handout} handout
  * @param {string} name
  */
-const keyOf = ({ key }, name) => `${PREFIX}${key}.${name.toLowerCase()}`;
+const keyOf = ({ key }, name) => `${PUZZLES_KEY}${key}.${name.toLowerCase()}`;
 
 /** @param {Attempt} attempt */
 export const storeAttempt = (attempt) => writeJson(keyOf(attempt.handout, attempt.name), attempt);
@@ -30,7 +29,7 @@ export const storeAttempt = (attempt) => writeJson(keyOf(attempt.handout, attemp
  * @param {string} room
  * @returns {Attempt|undefined}
  */
-export const findAttempt = (room) => storedKeys(PREFIX).map(readJson).find((each) => each?.seat?.room === room);
+export const findAttempt = (room) => storedKeys(PUZZLES_KEY).map(readJson).find((each) => each?.seat?.room === room);
 
 /**
  * Ask for the student's name. Return "" if they close the dialog.

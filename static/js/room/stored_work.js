@@ -5,6 +5,8 @@ import { isUnderWay, PROGRESS_KEY, progressIn, readProgress, saveProgress, withP
 
 const PRACTICE_KEY = "orbital-raft.practice";
 const RULES_KEY = "orbital-raft.found-rules";
+/** The attempts at puzzles from links. They have a name, so the server's anonymous copy leaves them out. */
+export const PUZZLES_KEY = "orbital-raft.puzzle.";
 const WORK = /^orbital-raft\.(progress$|practice$|found-rules$|work\.|run\.)/;
 const NOTES = { format: "orbital-raft-notes", version: 1 };
 
@@ -14,7 +16,7 @@ export const isWorkKey = (key) => WORK.test(key);
 export const workKeys = () => storedKeys("").filter(isWorkKey);
 
 export function clearWork() {
-  for (const key of workKeys()) writeText(key, null);
+  for (const key of [...workKeys(), ...storedKeys(PUZZLES_KEY)]) writeText(key, null);
 }
 
 /** @param {unknown} value */

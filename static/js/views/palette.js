@@ -79,7 +79,9 @@ export function createPalette(root, send) {
     const key = (/** @type {string} */ name) => html`<kbd class="kbd">${name}</kbd>`;
     const content = html`
       <div class="palin">
-        <input class="mono" role="combobox" aria-label="${label}" placeholder="${t("cut S1-S2")}" autocomplete="off"
+        <input class="mono" role="combobox" aria-label="${label}" placeholder="${last?.puzzle
+          ? ""
+          : t("cut S1-S2")}" autocomplete="off"
           spellcheck="false" aria-expanded="true" aria-controls="palette-list" aria-activedescendant="${offers.length >
               0 && `palette-${picked}`}"
           .value="${live(typed)}" @input="${onInput}" @keydown="${onKey}">

@@ -19,6 +19,8 @@ from app.learning.lessons import load
 from app.site.build import folder as site_folder
 from raft_core.export.forms import FORMS
 from raft_core.practice import LEVELS, TYPES
+from raft_core.practice.puzzles.authored import read_puzzle
+from raft_core.practice.puzzles.ready import ready_puzzles
 from tests.app.line import NO_CERTIFICATES
 from tests.browser.conftest import Watch
 from tests.browser.engines import engine, wait_for  # noqa: F401 - fixture
@@ -99,6 +101,25 @@ class Links(HTMLParser):
 
     def handle_starttag(self, tag, attributes):
         self.urls |= {value for name, value in attributes if name in ("href", "src", "action", "data-challenge")}
+
+
+def test_a_ready_puzzle_is_shared_solved_and_saved(page, host, tmp_path):
+    lab = Lab(page).open(f"{host.url}/lab.html")
+    page.get_by_role("button", name="Save or share").click()
+    page.get_by_role("menuitem", name="Make a puzzle").click()
+    page.get_by_role("button", name="Two leaders at once").click()
+    page.get_by_role("button", name="Share or change it").click()
+    page.get_by_role("button", name="Make the puzzle").click()
+    page.goto(page.get_by_label("Link for students").input_value())
+    page.get_by_label("Your name").fill("Ada")
+    page.keyboard.press("Enter")
+    page.get_by_text("This is Ada's puzzle.").wait_for()
+    puzzle = read_puzzle(ready_puzzles()["two_leaders"])
+    lab.command("; ".join(each.directive for each in puzzle.run.actions_for(puzzle.renaming_for("Ada"))[1]))
+    page.get_by_text("Goal reached").wait_for()
+    with page.expect_download() as download:
+        page.get_by_role("button", name="Save my work").click()
+    assert "This run reaches the goal." in lab.save(download.value, tmp_path).read_text(encoding="utf-8")
 
 
 def test_every_file_has_a_short_and_plain_name(built_site):

@@ -46,7 +46,7 @@ const choice = (label, type, isChecked, does) =>
 
 /**
  * @param {string} label
- * @param {"title"|"task"|"condition"|"explain"} name
+ * @param {"title"|"condition"} name
  * @param {PuzzleDraft} draft
  * @param {Change} change
  */
@@ -57,6 +57,21 @@ const textField = (label, name, draft, change) =>
       <input class="input" required pattern=".*\\S.*" autocomplete="off" .value="${live(draft[name])}"
         maxlength="${name === "title" ? NOTE_LIMITS.title : NOTE_LIMITS.text}"
         @input="${(/** @type {Edit} */ { target }) => change({ [name]: target.value })}">
+    </label>
+  `;
+
+/**
+ * @param {string} label
+ * @param {"task"|"explain"} name
+ * @param {PuzzleDraft} draft
+ * @param {Change} change
+ */
+const sentenceField = (label, name, draft, change) =>
+  html`
+    <label class="named">
+      ${label}
+      <textarea class="input" required rows="2" maxlength="${NOTE_LIMITS.text}" .value="${live(draft[name])}"
+        @input="${(/** @type {Edit} */ { target }) => change({ [name]: target.value })}"></textarea>
     </label>
   `;
 
@@ -150,7 +165,7 @@ function drawMoves({ moves }, first, change) {
       <legend>${t("Allowed moves")}</legend>
       <div class="puzzle-columns">${KINDS.filter((kind) => first.includes(kind)).map(box)}</div>
       <details>
-        <summary>${t("Moves that you didn't use")}</summary>
+        <summary>${t("More moves")}</summary>
         <div class="puzzle-columns">${KINDS.filter((kind) => !first.includes(kind)).map(box)}</div>
       </details>
     </fieldset>
@@ -168,11 +183,11 @@ export const drawFields = (draft, offer, moments, change) =>
     ${drawStart(draft, moments, change)}
     ${drawGoals(draft, offer, change)}
     ${textField(t("Title"), "title", draft, change)}
-    ${textField(t("Task"), "task", draft, change)}
+    ${sentenceField(t("Task"), "task", draft, change)}
     ${drawMoves(draft, offer.moves, change)}
     ${choice(html`<b>${t("Ask for an explanation, which you mark")}</b>`, "checkbox", draft.asks, (asks) =>
       change({ asks }))}
-    ${draft.asks && textField(t("Question"), "explain", draft, change)}
+    ${draft.asks && sentenceField(t("Question"), "explain", draft, change)}
     <div class="puzzle-columns">
       ${pointsField(t("Points for the goal"), "points", draft, change)}
       ${draft.asks && pointsField(t("Points for the explanation"), "explain_points", draft, change)}

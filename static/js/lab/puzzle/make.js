@@ -45,13 +45,14 @@ function listMoments({ store, playhead, uiState }, positions) {
 }
 
 /**
+ * Download a puzzle's script. An author's file has its own ending, so that it isn't handed out by mistake.
  * @param {string} title
- * @param {string} ending
  * @param {string} text
+ * @param {boolean} hasSolution
  */
-function download(title, ending, text) {
+function download(title, text, hasSolution) {
   const stem = title.toLowerCase().match(/[\p{L}\p{N}]+/gu)?.join("-").slice(0, 60) ?? "orbital-raft";
-  saveFile(stem + ending, new Blob([text], { type: "text/plain" }));
+  saveFile(hasSolution ? `${stem}.puzzle.raft` : `${stem}.raft`, new Blob([text], { type: "text/plain" }));
 }
 
 class PuzzleDialog {
@@ -102,7 +103,7 @@ class PuzzleDialog {
     if (puzzle) this.#edited = new Set(["goal", "task", "moves"]);
     if (notebook?.title) this.#edited.add("title");
     this.#dialog = showDialog("saved-work make-puzzle", this.#content());
-    void this.#fetchOffer(puzzle ? this.#draft.start : null);
+    if (!this.#isEmpty) void this.#fetchOffer(puzzle ? this.#draft.start : null);
     void onRejection(async () => {
       this.#ready = await ask("GET", "/puzzles/ready");
       this.#draw();
@@ -142,7 +143,7 @@ class PuzzleDialog {
     const [draft, { position, edge }] = [this.#draft, this.#lab.playhead];
     const isKept = this.#edited.has("goal") && (!draft.goal || offer.goals.some(({ name }) => name === draft.goal));
     const known = this.#moments.map((each) => each.position);
-    this.#offer = offer;
+    this.#offer = { ...offer, moves: [...offer.moves, ...this.#edited.has("moves") ? draft.moves : []] };
     this.#moments = listMoments(this.#lab, [0, offer.start, ...known, ...position < edge.position ? [position] : []]);
     draft.start = offer.start;
     if (!isKept) draft.goal = offer.goals[0]?.name ?? "";
@@ -213,7 +214,7 @@ class PuzzleDialog {
   }
 
   #drawForm() {
-    const offer = this.#isEmpty ? null : this.#offer;
+    const offer = this.#offer;
     const how = this.#isEmpty
       ? t(
         "In a puzzle, students have to make something happen, such as two leaders at once. Make it happen in the sandbox first, then come back here.",
@@ -238,7 +239,7 @@ class PuzzleDialog {
   #drawMessages() {
     return html`
       <p class="muted" role="status">${this.#status}</p>
-      <p role="alert">${!this.#isEmpty && this.#problem}</p>
+      <p role="alert">${this.#problem}</p>
     `;
   }
 
@@ -271,7 +272,7 @@ class PuzzleDialog {
     const forStudents = link.length > MAX_LINK_LENGTH
       ? html`
         <p>${t("The start is too long for a link. Give students this file, which they drop on the lab.")}</p>
-        <div class="ways">${button(t("Download the students' file"), () => download(title, ".raft", handout), {
+        <div class="ways">${button(t("Download the students' file"), () => download(title, handout, false), {
           look: "primary",
         })}</div>
       `
@@ -306,7 +307,7 @@ class PuzzleDialog {
         <p class="muted">${t(
           "Keep it: you need it to grade the students' files, and to change the puzzle. It contains your solution.",
         )}</p>
-        <div class="ways">${button(t("Download my file"), () => download(title, ".puzzle.raft", text), {
+        <div class="ways">${button(t("Download my file"), () => download(title, text, true), {
           icon: "download",
         })}</div>
       </section>

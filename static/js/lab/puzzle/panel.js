@@ -194,7 +194,7 @@ class PuzzlePanel {
      */
     const choose = (id) => ({ currentTarget }) => {
       if (id === "variant") return send({ type: "side", side: "rules" });
-      if (id === "set" || id === "timer") return send({ type: "palette" });
+      if (id === "set") return send({ type: "palette" });
       if (ON_MESSAGES.includes(id) && playing) send({ type: "pause" });
       const { left, top, width, height } = currentTarget.getBoundingClientRect();
       send({
@@ -206,7 +206,9 @@ class PuzzlePanel {
     const buttons = /** @type {MoveKind[]} */ (moves).map((id) =>
       button(KIND_LABELS[id], choose(id), { look: "sm", "aria-haspopup": "true" })
     );
-    const time = state?.settings.network === "manual"
+    const isManual = state?.settings.network === "manual";
+    const settle = () => send({ type: "directive", text: "settle" });
+    const time = isManual
       ? t("Messages wait until you deliver them.")
       : state?.settings.timers === "manual"
       ? t("Press Play to let messages arrive. Timers don't fire by themselves.")
@@ -214,7 +216,8 @@ class PuzzlePanel {
     return html`
       <section>
         <h3>${t("Allowed moves")}</h3>
-        <div class="puzzle-kinds">${buttons}</div>
+        <div class="puzzle-kinds">${buttons}${isManual &&
+          button(t("Let messages arrive"), settle, { look: "sm" })}</div>
         <p class="muted">${time}</p>
       </section>
     `;

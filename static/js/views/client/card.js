@@ -228,14 +228,16 @@ class ClientCard {
     });
     const key = keyOf(draft);
     const write = t("Write {key} = {value}", { key, value: String(this.#unseen.value(state, key)) });
+    // A puzzle may allow only unsafe reads.
+    const hidden = vm.puzzle?.moves.includes("client") === false;
     const card = html`
       <div class="ccard" ?hidden="${!isWanted || clientPresence(vm) !== "drawn"}">
         <b class="ctitle">${icon("laptop")}<span>${t("Client")}</span></b>
         ${outcomes.length > 0 ? list : html`<p class="cnone">${t("No requests yet")}</p>`}
         ${this.#followButton(vm, outcomes[0])}
         <div class="cbuttons" ?hidden="${!this.#canRequest}">
-          ${button(write, (event) => this.#press("put", event.currentTarget), { look: "primary write" })}
-          ${button(t("Read"), (event) => this.#press("get", event.currentTarget), { look: "read" })}
+          ${button(write, (event) => this.#press("put", event.currentTarget), { look: "primary write", hidden })}
+          ${button(t("Read"), (event) => this.#press("get", event.currentTarget), { look: "read", hidden })}
           ${iconButton("dots", t("Other requests"), () => this.#setOpen(!isOpen), { "aria-expanded": String(isOpen) })}
         </div>
         ${isOpen && this.#form(state)}

@@ -126,8 +126,8 @@ export function createNoteBar(parent, send, announce) {
       setData(document.body, "example", root.hidden ? null : "shown");
       render(draft ? drawEditor(draft, vm, send) : drawBar(vm, send), root);
       if (asked && asked !== askedBefore) announce(asked);
-      // A keyboard on the screen would cover the things to mark.
-      if (draft && draft.id !== editedBefore && matchMedia("(hover: hover)").matches) {
+      // A keyboard on the screen would cover the things to mark. A puzzle's note is mainly text.
+      if (draft && draft.id !== editedBefore && (vm.puzzle || matchMedia("(hover: hover)").matches)) {
         root.querySelector("input")?.focus();
         root.querySelector("input")?.select();
       }

@@ -119,13 +119,18 @@ export function drawEditor(draft, vm, send) {
   }
   const hasQuestion = draft.answers.length > 0;
   // A class would get the answer together with the question, and a lecture has its own polls.
-  const mayAsk = !hasQuestion && !vm.lesson && !vm.inAssignment;
+  const mayAsk = !vm.puzzle && !hasQuestion && !vm.lesson && !vm.inAssignment;
   return keyed(
     draft.id,
     html`
       <form class="note-editor" aria-label="${tc("note", "Note")}" @submit="${finish}" @keydown="${onKey}">
         <div class="note-row">
-          ${field(t("What should the reader notice?"), draft.says, NOTE_LIMITS.text, (says) => change({ says }))}
+          ${field(
+            vm.puzzle?.explain || t("What should the reader notice?"),
+            draft.says,
+            NOTE_LIMITS.text,
+            (says) => change({ says }),
+          )}
           ${button(tc("note", "Done"), null, { look: "primary", type: "submit" })}
         </div>
         ${hasQuestion && drawQuestion(draft, describeMoment(draft, vm), change)}

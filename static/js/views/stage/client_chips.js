@@ -9,6 +9,7 @@
 import { clientNames } from "../../input/next_request.js";
 import { setAttribute, setText, svg } from "../../page/elements.js";
 import { describeReach, placedClients, sideWith } from "../../raft/client_sides.js";
+import { offersRequests } from "../../input/gestures.js";
 import { groupsOf } from "../../raft/links.js";
 import { isFreePlay } from "../../state/view_model.js";
 import { clauses, enumeration } from "../../words/punctuation.js";
@@ -97,7 +98,8 @@ export class ClientChips {
    */
   update(vm, state, card, around) {
     const { ring } = around;
-    const [sides, placed, isButton] = [groupsOf(state), placedClients(state), isFreePlay(vm) && !vm.viewpoint];
+    const [sides, placed] = [groupsOf(state), placedClients(state)];
+    const isButton = isFreePlay(vm) && !vm.viewpoint && (!vm.puzzle || offersRequests(vm));
     const ids = [...placed.keys()].slice(0, MAX_PLACED);
     if (isButton && card && sides.length > 1) ids.push(...listOffered(vm, state, ids, sides.length));
     const now = ids.length > 0 ? [ring, card?.top, isButton, JSON.stringify([ids, ...placed])] : [];

@@ -242,6 +242,8 @@ export function createPicker(send) {
       button(html`<span class="brname">${name}</span>${icon("chevd")}`, () => toggle(!isOpen), {
         look: "ghost br",
         icon: "fork",
+        // A phone shows only the icon.
+        "aria-label": name,
         "aria-haspopup": "true",
         "aria-expanded": String(isOpen),
       });

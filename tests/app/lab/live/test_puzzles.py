@@ -167,6 +167,7 @@ def test_a_run_becomes_a_handout_and_then_a_students_file(client):
 
     assert client.post("/api/rooms", json={"script": made["handout"]}).json()["code"] == "needs_name"
     assert client.post("/api/rooms", json={"script": made["handout"], "student": " "}).status_code == 422
+    assert client.post("/api/rooms", json={"script": made["text"], "student": "Ada"}).json()["code"] == "bad_puzzle"
     seat = client.post("/api/rooms", json={"script": made["handout"], "student": "Ada <i>"}).json()
     page = client.get(f"/api/rooms/{seat['room']}/puzzle-work?key={seat['control']}").text
     assert '<meta name="author" content="Ada &lt;i&gt;">' in page

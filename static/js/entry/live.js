@@ -60,7 +60,12 @@ const saveWork = async (lab, seat) =>
     : await (await loadWorkDialogs()).saveFromLab(lab, seat);
 
 /** @type {import("../lab/puzzle/make.js").PuzzleUse[]} */
-const PUZZLE_USES = [];
+const PUZZLE_USES = [
+  {
+    says: t("Pose in a lecture…"),
+    does: async (text) => await (await import("../teaching/lectures/pose_puzzle.js")).posePuzzle(text),
+  },
+];
 
 /**
  * Create a view that loads the panel of a puzzle once the room has one.

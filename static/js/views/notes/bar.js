@@ -60,7 +60,7 @@ function drawSteps({ notes = [], noteStop: stop, position }, send) {
  * @param {ViewModel} vm
  * @param {Send} send
  */
-function drawTools({ notes = [], marks = [], noteStop: stop, isMarking, lesson, puzzle }, send) {
+function drawTools({ notes = [], marks = [], noteStop: stop, isMarking, lesson, puzzle, isSolution }, send) {
   const tool = (/** @type {string} */ says, /** @type {Parameters<Send>[0]} */ action, more = {}) =>
     button(says, () => send(action), { look: "sm ghost", ...more });
   return [
@@ -69,7 +69,8 @@ function drawTools({ notes = [], marks = [], noteStop: stop, isMarking, lesson, 
     marks.length > 0 && tool(t("Clear the marks"), { type: "clear_marks" }, { title: t("Shift+X") }),
     isMarking && tool(tc("note", "Done"), { type: "marking", on: false }, { look: "sm" }),
     !isMarking && stop && tool(tc("note", "Edit"), { type: "edit_note", id: stop.note.id }),
-    !isMarking && notes.length > 0 && !lesson && !puzzle && !staticSite() && !document.body.dataset.inEditor &&
+    !isMarking && notes.length > 0 && !lesson && !puzzle && !isSolution && !staticSite() &&
+    !document.body.dataset.inEditor &&
     tool(t("Add to a lecture…"), { type: "add_to_lecture" }, { look: "sm to-lecture" }),
   ];
 }

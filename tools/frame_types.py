@@ -48,7 +48,7 @@ from app.common.wire import (
     understanding,
     uploads,
 )
-from app.common.wire.course import assignments, base, changes, grades, overview, people, roster
+from app.common.wire.course import assignments, base, changes, grades, overview, people, puzzle_homework, roster
 from app.common.wire.events import EVENT_MODELS
 from app.common.wire.fields import Shape
 from app.common.wire.schema import frame_type
@@ -74,6 +74,7 @@ SOURCES: Final[Mapping[str, Sequence[ModuleType]]] = {
     "assignments.js": (assignments,),
     "grades.js": (grades,),
     "course_changes.js": (base, changes),
+    "puzzle_homework.js": (puzzle_homework,),
     "understanding.js": (understanding,),
     "uploads.js": (uploads,),
     "marking.js": (marking,),

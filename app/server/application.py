@@ -166,7 +166,7 @@ def build_context(settings: Settings, open_journal: OpenJournal | None = None) -
     lectures = LectureRegistry(settings, rooms, signer, journal)
     homework = HomeworkRegistry(settings, rooms, signer, journal, library.history)
     practice = Practice()
-    courses = Courses(settings, lectures, homework, practice, library, journal, signer, workers)
+    courses = Courses(settings, rooms, lectures, homework, practice, library, journal, signer, workers)
     tool, connections = Tool(settings, signer), Connections(courses, journal)
     homework.listeners.append(AutoSubmitter(courses, connections).on_progress)
     has_own_raft = settings.editor or settings.site_dir is not None

@@ -20,7 +20,7 @@ assignments:
     title: "Homework 1: What consensus cannot promise"
     opens: 1
     day: 3
-    points: 10
+    points: 8
     late_per_day: 10
     options:
       lesson: why-consensus-is-hard
@@ -46,6 +46,14 @@ assignments:
     options:
       lesson: invent-raft
       scenarios: [the-ok, the-vote, the-crash, the-old-leader, whose-log, the-repair-of-logs, the-older-entry, the-read, the-change]
+  - kind: puzzle
+    title: "Puzzle 1: Two leaders at once"
+    opens: 3
+    day: 4
+    points: 3
+    late_per_day: 10
+    options:
+      ready: two_leaders
   - kind: lecture
     title: "Lecture 3: Who may lead"
     day: 6
@@ -75,11 +83,20 @@ assignments:
     title: "Homework 2: The Raft algorithm"
     opens: 3
     day: 7
-    points: 10
+    points: 8
     late_per_day: 10
     options:
       lesson: the-raft-algorithm
       scenarios: [log-repair, a-leader-that-does-not-know]
+  - kind: puzzle
+    title: "Puzzle 2: On a majority, and still overwritten"
+    opens: 8
+    day: 10
+    points: 3
+    late_per_day: 10
+    hours: 0.75
+    options:
+      ready: majority_overwritten
   - kind: lecture
     title: "Lecture 5: Membership and snapshots"
     day: 11
@@ -120,7 +137,7 @@ assignments:
     title: "Homework 3: Raft in practice"
     opens: 11
     day: 13
-    points: 10
+    points: 8
     late_per_day: 10
     options:
       lesson: raft-in-practice

@@ -39,11 +39,19 @@ assignments:
     title: "Homework: Log repair and partitions"
     opens: 1
     day: 3
-    points: 25
+    points: 20
     late_per_day: 10
     options:
       lesson: the-raft-algorithm
       scenarios: [log-repair, a-leader-that-does-not-know]
+  - kind: puzzle
+    title: "Puzzle: Two leaders at once"
+    opens: 3
+    day: 4
+    points: 5
+    late_per_day: 10
+    options:
+      ready: two_leaders
   - kind: practice
     title: "Practice: Elections, commits and partitions"
     opens: 3

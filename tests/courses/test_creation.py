@@ -6,16 +6,20 @@ import pytest
 
 from app.common.data import data_folder
 from app.learning.practice.syllabus import LAB_ANSWERS
+from app.teaching.courses.options import OPTIONS
 from app.teaching.courses.plans import expected_hours, read_plans
 from app.teaching.courses.readings import assigned_readings
 from app.teaching.courses.records import TimeZoneSet
 from app.teaching.grading.exercises import exercises_for
-from tests.app.classmates import instructor, person
+from raft_core.practice.puzzles.authored import read_puzzle
+from raft_core.practice.puzzles.ready import ready_puzzles
+from tests.app.classmates import act, instructor, person
 from tests.app.graded import Solver, right, spy_on_keys
 from tests.app.replay_cache import replay_cache  # noqa: F401 - a fixture
 from tests.app.teaching.lectures.test_lecture_grades import teach
 from tests.catalogue import built_in_lessons
 from tests.courses.material import Author, draft
+from tests.courses.puzzles import Attempt, mark
 from tests.courses.term import DAY, Term, in_days, move
 
 PLANS = read_plans([data_folder("lessons")])
@@ -40,7 +44,7 @@ def test_plans_are_in_order_and_add_up_to_100_points():
     assert [max(each.day for each in plan.assignments) for plan in PLANS] == [15, 5]
     for plan in PLANS:
         assert sum(each.points for each in plan.assignments) == 100
-        assert {each.kind for each in plan.assignments} == {"lecture", "homework", "practice", "quiz", "project"}
+        assert {each.kind for each in plan.assignments} == set(OPTIONS)
         assert all((each.opens or 1) <= each.day for each in plan.assignments)
         assert all(each.options["notes"] for each in plan.assignments if each.kind == "lecture")
 
@@ -134,6 +138,13 @@ def complete(term, ada, assignment, keys):
     if kind == "project":
         term.change(assignment, options={"trust_reports": True})
         term.upload(ada, assignment, *options["stages"])
+    elif kind == "puzzle":
+        puzzle = next(each for each in map(read_puzzle, ready_puzzles().values()) if each.handout == options["puzzle"])
+        attempt = Attempt.start(term, ada, assignment)
+        for action in puzzle.run.actions_for(puzzle.renaming_for(ada.id))[1]:
+            assert act(attempt.line, action.directive)["type"] == "accepted"
+        attempt.explain("Because.").hand_in()
+        mark(term.owner, term.grade_path(assignment, ada), assignment["possible"] / 2)
     elif kind == "lecture":
         path = term.present(term.owner, assignment)
         ada.ask("POST", f"{term.mine(assignment)}/open", {})

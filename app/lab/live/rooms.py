@@ -164,6 +164,15 @@ class Rooms:
         if self._store is not None:
             await self._store.forget(room.id)
 
+    async def delete(self, identity: str) -> None:
+        """Delete a room and remove its owner, without loading it. Raises JournalError."""
+        self.detach(identity)
+        async with self._load_locks.get(identity) or contextlib.nullcontext():
+            if (room := self._rooms.get(identity)) is not None:
+                await self.forget(room)
+            elif self._store is not None:
+                await self._store.forget(identity)
+
     def listen(self) -> None:
         """Make rooms read-only whenever the journal cannot be written. Call this from the rooms' event loop."""
         if self._store is not None:

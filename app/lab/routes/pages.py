@@ -115,7 +115,7 @@ def _figure_framers(context: LabContext) -> tuple[str, ...]:
 
 def _first_layout(context: LabContext, query: Mapping[str, str]) -> dict[str, str]:
     """Return the body's attributes for the sandbox or a first step, so that the page does not move later."""
-    if not query.keys() & {"lesson", "class", "homework", "demonstration", "chapter"}:
+    if not query.keys() & {"lesson", "class", "homework", "assignment", "demonstration", "chapter"}:
         return {"data-lesson": "none", "data-folded": "timeline inspector"}
     try:
         lesson = context.catalogue.lesson(query.get("lesson", ""))

@@ -13,6 +13,7 @@ import orjson
 from app.lab.saving.records import ROOM_STREAM
 from app.storage.store import Encoded
 from app.storage.typed_records import TypedRecord
+from app.teaching.courses.kinds.puzzle_records import PUZZLE_STREAM, PuzzleBegun
 from app.teaching.courses.records import COURSE_STREAM, CourseCreated
 from app.teaching.homework.records import HOMEWORK_STREAM, HomeworkSet, RoomBegun
 from app.teaching.lectures.records import (
@@ -39,6 +40,7 @@ _LINKING: Final[dict[str, tuple[type[TypedRecord], ...]]] = {
     LECTURE: (LectureOpened, RoundStarted, MemberExplored, DemonstrationStarted, Adopted),
     HOMEWORK: (HomeworkSet, RoomBegun, Adopted),
     COURSE: (CourseCreated,),
+    PUZZLE_STREAM.prefix: (PuzzleBegun,),
     CONNECTION: (ConnectionChanged,),
 }
 """The kinds of records that establish links, by their stream's prefix. Others are not parsed."""
@@ -72,6 +74,8 @@ def links_in(record: Encoded) -> Iterator[tuple[str, str]]:
     match typed := known and known.from_data(orjson.loads(record.data)):
         case RoundStarted() | MemberExplored() | DemonstrationStarted() | RoomBegun() if typed.room:
             yield ROOM + typed.room, stream
+        case PuzzleBegun():
+            yield ROOM + typed.room, COURSE + stream.split(":")[1]
         case LectureOpened() | HomeworkSet():
             yield code_name(stream.partition(":")[0], typed.code), stream
             if typed.place:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import Final
 
 from app.common.wire.course import grades as wire_grades
 from app.common.wire.course import overview as wire_overview
@@ -18,6 +19,9 @@ from app.teaching.courses.readings import assigned_readings
 from app.teaching.courses.registry import WARNING_S, Courses
 from app.teaching.grading.formats.telling import number
 from app.teaching.roster_files.people import Person, plain
+
+FOR_STAFF: Final = ("notes", "puzzle", "task", "explain")
+"""The options that students don't get: a lecture's notes, and a puzzle's texts, which have other server names."""
 
 
 class Documents:
@@ -200,23 +204,26 @@ class Documents:
         }
 
     def _cell(self, assignment: Assignment, student: Student, grade: FinalGrade) -> wire_grades.Cell:
-        marks = grade.marks
-        return {
+        marks, kind = grade.marks, self._courses.kinds[assignment.kind]
+        cell: wire_grades.Cell = {
             "status": grade.status,
             "points": number(grade.points) if grade.points is not None else None,
             "late": marks.days_late if marks is not None else 0,
             "extended": student.id in assignment.extensions,
             "corrected": grade.points is not None and self._gradebook.corrected(assignment, student.id) is not None,
             "self_reported": marks is not None and marks.self_reported,
-            "answered": self._courses.kinds[assignment.kind].answered(self._course, assignment, student.id),
+            "answered": kind.answered(self._course, assignment, student.id),
         }
+        if (marking := kind.marking(self._course, assignment, student.id)) is not None:
+            cell["marking"] = marking
+        return cell
 
     def _grade(self, assignment: Assignment, student: Student, for_staff: bool) -> wire_grades.Grade:
         course, kind = self._course, self._courses.kinds[assignment.kind]
         final = self._gradebook.final(assignment, student.id)
         marks, settings = final.marks, self.assignment(assignment)
         if not for_staff:
-            settings["options"] = {name: value for name, value in assignment.options.items() if name != "notes"}
+            settings["options"] = {name: value for name, value in assignment.options.items() if name not in FOR_STAFF}
         extension, correction = assignment.extensions.get(student.id), assignment.corrections.get(student.id)
         catalogue = self._courses.services.library.catalogue
         grade: wire_grades.Grade = {
@@ -233,6 +240,7 @@ class Documents:
             "awaits_hand_in": kind.awaits_hand_in(course, assignment, student.id),
             "extension": None,
             "correction": None,
+            "mark": kind.mark(course, assignment, student.id),
             "excuse": None,
             "version": self._gradebook.version(assignment, student.id) if for_staff else "",
             "in_progress": False,
@@ -280,7 +288,8 @@ def _is_in_progress(grade: wire_grades.Grade, now: float) -> bool:
     kind, points, due = grade["assignment"]["kind"], grade["points"], grade["due"]
     if points is None or grade["corrected"] or grade["state"] != "open" or (due is not None and due <= now):
         return False
-    return points < grade["possible"] and (kind == "practice" or (kind == "homework" and points == 0))
+    is_unmarked = kind == "puzzle" and "marking" not in grade
+    return points < grade["possible"] and (kind == "practice" or is_unmarked or (kind == "homework" and points == 0))
 
 
 def _add_up(grades: Sequence[wire_grades.Grade]) -> tuple[float, float]:

@@ -23,6 +23,7 @@ from app.teaching.roster_files.people import plain
 from app.teaching.sessions.roster_documents import attempt_notes
 
 LEFT_OUT: Final = {"not_begun": ExportNotes.not_begun_left_out, "open_quiz": ExportNotes.open_quiz_left_out}
+SAME_WORK: Final = {"project": CourseNotes.same_report, "puzzle": CourseNotes.same_solution}
 
 
 async def export_gradebook(courses: Courses, course: Course, wanted: wire.Export) -> Export:
@@ -61,13 +62,12 @@ async def export_gradebook(courses: Courses, course: Course, wanted: wire.Export
         if wanted.form == "moodle-csv" and column.excused:
             notes.append(ExportNotes.excused_in_moodle(title=assignment.title, names=_names(course, column.excused)))
         if untested := [student for student, each in grades.items() if each.status == "handed_in"]:
-            notes.append(CourseNotes.untested(title=assignment.title, names=_names(course, untested)))
+            waiting = CourseNotes.unmarked if assignment.kind == "puzzle" else CourseNotes.untested
+            notes.append(waiting(title=assignment.title, names=_names(course, untested)))
         notes += _notes(assignment, grades, is_busy=kind.is_busy(course, assignment))
         notes += _points_notes(course, assignment, column)
         remarks += [
-            (CourseNotes.same_report if assignment.kind == "project" else CourseNotes.same_run)(
-                title=assignment.title, names=", ".join(group)
-            )
+            SAME_WORK.get(assignment.kind, CourseNotes.same_run)(title=assignment.title, names=", ".join(group))
             for group in gradebook.same_runs(assignment)
         ]
     remarks += [

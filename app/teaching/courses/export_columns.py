@@ -42,8 +42,7 @@ async def build_column(
         marks = await asyncio.to_thread(lambda: {each: store.explained(assignment.id, each) for each in points})
     counts_as_zero = {"blank": (), "zero": ("missing",), "all": ("missing", "none", "started")}[wanted.missing]
     zeros = {student: 0.0 for student, each in grades.items() if each.status in counts_as_zero}
-    corrections = assignment.corrections.items()
-    comments = {student: each.comment for student, each in corrections if each.comment and student in grades}
+    comments = {student: comment for student in grades if (comment := gradebook.comment(assignment, student))}
     excused = [student for student, each in grades.items() if each.status == "excused"]
     column = Column(title, possible, zeros | points, comments, excused)
     if not has_feedback:

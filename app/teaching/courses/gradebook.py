@@ -110,6 +110,12 @@ class Gradebook:
         correction = assignment.corrections.get(student)
         return correction.points_out_of(self.possible(assignment)) if correction is not None else None
 
+    def comment(self, assignment: Assignment, student: str) -> str:
+        """Return what staff have written about a student's explanation and about their score, one line for each."""
+        kind, correction = self._kinds[assignment.kind], assignment.corrections.get(student)
+        mark = kind.mark(self.course, assignment, student)
+        return "\n".join(filter(None, (mark["comment"] if mark else "", correction.comment if correction else "")))
+
     def version(self, assignment: Assignment, student: str) -> str:
         """Return a text that changes with the maximum, and with a student's correction and extension."""
         seen = (

@@ -9,8 +9,9 @@ from typing import ClassVar
 
 from app.common.security import Signer
 from app.common.wire.course.assignments import AssignmentState, KindName
-from app.common.wire.course.grades import Answered, Reason
+from app.common.wire.course.grades import Answered, Correction, MarkingState, Reason
 from app.common.workers import Workers
+from app.lab.live.rooms import Rooms
 from app.learning.lessons import Library
 from app.learning.practice.service import Practice
 from app.storage import Journal
@@ -57,7 +58,7 @@ class Marks:
 
     @property
     def score(self) -> float | None:
-        """The points, or None for work that has none until staff have tested it."""
+        """The points, or None for work that has none until staff have tested or marked it."""
         return None if self.is_untested else self.points
 
 
@@ -65,6 +66,7 @@ class Marks:
 class Services:
     """The parts of the server that kinds use."""
 
+    rooms: Rooms
     lectures: LectureRegistry
     homework: HomeworkRegistry
     practice: Practice
@@ -128,6 +130,9 @@ class Kind(ABC):
     async def delete(self, course: Course, assignment: Assignment) -> None:
         """Delete everything that is stored for the assignment."""
 
+    async def prepare_merge(self, course: Course, assignment: Assignment, student: str) -> None:  # noqa: B027 - optional
+        """Hand in what a student would lose if only their submitted work were compared with another entry's."""
+
     async def copy_work(self, course: Course, assignment: Assignment, source: str, target: str) -> None:
         """Replace a student's work with another's. The members of a lecture or homework are linked instead."""
         raise TypeError(f"the work of a {assignment.kind} cannot be copied")
@@ -149,6 +154,14 @@ class Kind(ABC):
     def awaits_hand_in(self, course: Course, assignment: Assignment, student: str) -> bool:
         """Return whether a student has work that they still have to hand in."""
         return False
+
+    def marking(self, course: Course, assignment: Assignment, student: str) -> MarkingState | None:
+        """Return whether staff have marked a student's explanation, or None if there is none to mark."""
+        return None
+
+    def mark(self, course: Course, assignment: Assignment, student: str) -> Correction | None:
+        """Return the points and the comment that staff have given a student's explanation, if they have."""
+        return None
 
     def closes_when_due(self, assignment: Assignment) -> bool:
         """Return whether the assignment refuses late work if a request does not say."""

@@ -66,6 +66,10 @@ class StudentMerger:
         courses, course, duplicate = self.courses, self.course, self.duplicate
         gradebook = courses.gradebook(course)
         self._check()
+        for assignment in list(course.assignments.values()):
+            for student in (self.kept, duplicate):
+                await courses.kinds[assignment.kind].prepare_merge(course, assignment, student.id)
+                courses.work_arrived(course, assignment, student.id)
         versions = self._versions()
         # Grading takes too long to hold the lock, which signing in needs.
         plans = [await self._plan(each) for each in list(course.assignments.values())]
@@ -165,7 +169,8 @@ class StudentMerger:
             marks = await self._grade(updated, self.kept)
         else:
             graded = [(each, await self._grade(updated, each)) for each in both]
-            chosen, marks = max(graded, key=lambda pair: _rank(pair[1]))
+            started = {each.id for each in both if kind.has_started(self.course, assignment, each.id)}
+            chosen, marks = max(graded, key=lambda pair: (_rank(pair[1]), pair[0].id in started))
         gradebook = self.courses.gradebook(self.course)
         before = gradebook.scores(assignment, {each.id: await self._grade(assignment, each) for each in both})
         return _Plan(assignment, updated, chosen, before, gradebook.scores(updated, {kept: marks}))

@@ -9,11 +9,14 @@ from pydantic import Field
 
 from app.common.wire.course.assignments import KindName
 from app.common.wire.course.base import Comment, CourseRequest, Line, Percent, Time
+from app.common.wire.course.puzzle_homework import MAX_PUZZLE
 from app.learning.practice.exercises import MAX_TRIES
 from app.storage.unknown_names import NamesOf
 
 MAX_EXERCISES: Final = 50
 MAX_NEXT_SCENARIOS: Final = 50
+MAX_HANDOUT: Final = 20_000
+"""The maximum length of a puzzle without its solution, which is sent with every list of assignments."""
 
 
 class LectureOptions(CourseRequest):
@@ -67,12 +70,27 @@ class ProjectOptions(CourseRequest):
     trust_reports: bool | None = None
 
 
+class PuzzleOptions(CourseRequest):
+    """A `ready` puzzle by its goal's name, or the text of an author's file. They are stored as an `AssignedPuzzle`."""
+
+    ready: Line | None = None
+    puzzle: str = Field("", max_length=MAX_PUZZLE)
+    name: str = ""
+    task: str = ""
+    explain: str = ""
+    points: float = 0
+    explain_points: float = 0
+
+
 OPTIONS: Final[Mapping[KindName, type[CourseRequest]]] = {
     "lecture": LectureOptions,
     "homework": HomeworkOptions,
+    "puzzle": PuzzleOptions,
     "practice": ProblemSetOptions,
     "quiz": ProblemSetOptions,
     "project": ProjectOptions,
 }
-OptionFields = Annotated[dict[str, Any], NamesOf(LectureOptions | HomeworkOptions | ProblemSetOptions | ProjectOptions)]
+OptionFields = Annotated[
+    dict[str, Any], NamesOf(LectureOptions | HomeworkOptions | ProblemSetOptions | ProjectOptions | PuzzleOptions)
+]
 """The stored options of an assignment of any kind."""

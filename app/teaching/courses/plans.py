@@ -5,7 +5,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Iterable
 from pathlib import Path
-from typing import Annotated, Any
+from typing import Annotated, Any, Final
 
 import yaml
 from pydantic import Field
@@ -19,6 +19,9 @@ from app.teaching.courses.readings import assigned_readings
 from app.teaching.grading.exercises import estimate_minutes, exercises_for
 
 logger = logging.getLogger(f"{LOGGER}.courses")
+
+PUZZLE_MINUTES: Final = 20
+"""The time that is assumed for solving and explaining a puzzle."""
 
 Day = Annotated[int, Field(ge=1, le=500)]
 """A working day, counted from 1. The browser converts it to a date, in the time zone of the new course."""
@@ -80,6 +83,8 @@ def expected_hours(assignment: PlannedAssignment, catalogue: Catalogue) -> float
 def _minutes(kind: KindName, options: dict[str, Any], catalogue: Catalogue) -> float:
     if kind == "lecture":
         return 0
+    if kind == "puzzle":
+        return PUZZLE_MINUTES
     if kind == "homework":
         chosen = options.get("scenarios")
         scenarios = [each for each in catalogue.lesson(options["lesson"]).scenarios if not chosen or each.id in chosen]

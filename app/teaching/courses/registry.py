@@ -18,6 +18,7 @@ from app.common.security import Signer
 from app.common.settings import DAY_S, Settings
 from app.common.wire.course.people import Asks
 from app.common.workers import Workers
+from app.lab.live.rooms import Rooms
 from app.learning.lessons import Library
 from app.learning.practice.service import Practice
 from app.storage import Journal
@@ -32,6 +33,7 @@ from app.teaching.courses.kinds import KINDS
 from app.teaching.courses.kinds.homework import HomeworkKind
 from app.teaching.courses.kinds.lecture import LectureKind
 from app.teaching.courses.kinds.project import ProjectKind
+from app.teaching.courses.kinds.puzzle import PuzzleKind
 from app.teaching.courses.ownership import ownership_of
 from app.teaching.courses.record_fields import CourseSettings, store_settings
 from app.teaching.courses.records import COURSE_STREAM, CourseChanged, CourseCreated, DeletionAllowed
@@ -74,6 +76,7 @@ class Courses:
     def __init__(
         self,
         settings: Settings,
+        rooms: Rooms,
         lectures: LectureRegistry,
         homework: HomeworkRegistry,
         practice: Practice,
@@ -83,12 +86,13 @@ class Courses:
         workers: Workers,
         clock: Callable[[], float] = time,
     ) -> None:
-        self.services = Services(lectures, homework, practice, library, journal, signer, workers, self.now)
+        self.services = Services(rooms, lectures, homework, practice, library, journal, signer, workers, self.now)
         self.material = self.services.material
         self.kinds: dict[str, Kind] = {kind.name: kind(self.services) for kind in KINDS}
         self.lecture = cast("LectureKind", self.kinds["lecture"])
         self.homework = cast("HomeworkKind", self.kinds["homework"])
         self.project = cast("ProjectKind", self.kinds["project"])
+        self.puzzle = cast("PuzzleKind", self.kinds["puzzle"])
         self.listeners: list[Listener] = []
         self.before_delete: list[Callable[[Deletion], Awaitable[None]]] = []
         self.clock = clock
@@ -176,6 +180,12 @@ class Courses:
         store = self.grades(course)
         grades = (grade for each in course.assignments for grade in store.for_assignment(each).values())
         times = [each.marks.submitted_at or 0 for each in grades]
+        marks = (
+            self.kinds[each.kind].mark(course, each, student)
+            for each in course.assignments.values()
+            for student in course.students
+        )
+        times += [each["at"] for each in marks if each is not None]
         times += [each.state.last_active_at for each in self.sessions(course)]
         return any(allowed_at < at <= self.now() for at in times)
 

@@ -29,8 +29,10 @@ class StudentRun:
     read: Callable[[], Awaitable[str | None]]
 
 
-async def find_runs(courses: Courses, assignment: Assignment, student: str, signer: Signer) -> list[StudentRun]:
-    """Return the runs that a student handed in for homework, or took part in during a lecture."""
+async def find_runs(
+    courses: Courses, course: Course, assignment: Assignment, student: str, signer: Signer
+) -> list[StudentRun]:
+    """Return the runs that a student handed in for homework or a puzzle, or took part in during a lecture."""
     if assignment.kind == "lecture" and (session := courses.lecture.session(assignment)) is not None:
         jobs = list_jobs(session, courses.lecture.members(session, assignment, student))
         return [
@@ -46,6 +48,14 @@ async def find_runs(courses: Courses, assignment: Assignment, student: str, sign
         members = [homework.state.students[each] for each in courses.homework.members(homework, assignment, student)]
         recordings = await asyncio.to_thread(lambda: [each for one in members for each in homework.submitted(one)])
         return [_submitted_run(each, titles) for each in recordings]
+    if assignment.kind == "puzzle":
+        traces = courses.puzzle.rooms(course, assignment).traces(student)
+        hand_ins = {each.id: each.at for each in courses.puzzle.work(course, assignment, student).hand_ins}
+        return [
+            _submitted_run(SubmittedTrace(name=assignment.title, text=traces[each], at=at), {})
+            for each, at in hand_ins.items()
+            if each in traces
+        ]
     return []
 
 

@@ -63,6 +63,13 @@ class CourseErrors(Texts):
     link_not_valid = Text("This personal link isn't valid. Ask the course staff for a new one.")
     lecture_not_started = Text("This lecture hasn't started yet.")
     wrong_kind = Text("This kind of assignment doesn't accept this file.")
+    not_a_puzzle = Text("This assignment isn't a puzzle.")
+    no_puzzle_work = Text("There is no such work on this puzzle. It may have been deleted.")
+    no_puzzle_points = Text("The goal or the explanation must be worth some points.")
+    puzzle_too_long = Text("This puzzle's start is too long for an assignment. Let students start earlier.")
+    puzzle_started = Text(
+        "Students have already started this puzzle, so it can't be replaced. Add the new one as another assignment."
+    )
     not_a_report = Text("This isn't a test report. To create one, run orbital-raft test --json FILE.")
     source_too_large = Text("The source code may have at most {files} files and {size} KiB.")
     bad_source_path = Text("The file “{path}” can't be handed in. Give it a shorter and simpler name.")
@@ -100,6 +107,8 @@ class CourseNotes(Texts):
         "{title}: the scores for {count:student|students} are unchecked. Test their code with “Check scores”"
     )
     untested = Text("{title}: the file has no score for {names}, whose hand-ins haven't been tested yet")
+    unmarked = Text("{title}: the file has no score for {names}, whose explanations haven't been marked yet")
+    same_solution = Text("{title}: {names} handed in the same run, apart from the servers' names")
     adjustments_left_out = Text(
         "The corrections and excused grades for {count:student|students} aren't included. The gradebook has them."
     )

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import secrets
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Sequence
-from contextlib import asynccontextmanager, suppress
+from contextlib import AbstractAsyncContextManager, asynccontextmanager, suppress
 from dataclasses import replace
 from functools import partial
 from typing import Final
@@ -66,6 +66,21 @@ LOST: Final = ("unknown_room", "room_damaged")
 """The error codes of rooms that are permanently lost. Their earlier submissions are kept."""
 
 Listener = Callable[["HomeworkSession", HomeworkStudent], None]
+
+
+@asynccontextmanager
+async def borrow_room(rooms: Rooms, seat: Seat) -> AsyncIterator[Room | None]:
+    """Load a student's room for as long as it is needed. Yield None if it is lost. Raises RequestError."""
+    was_awake, room = rooms.is_awake(seat.room), None
+    try:
+        await rooms.wake(seat.room, seat.key, over_limit=True)
+        room = rooms.find(seat.room)
+    except RequestError as error:
+        if error.code not in LOST:
+            raise
+    yield room
+    if room is not None and not was_awake and not room.viewers:
+        rooms.close(room, "idle", Errors.room_closed_after_viewing())
 
 
 class HomeworkSession:
@@ -441,19 +456,9 @@ class HomeworkSession:
                 await asyncio.sleep(0)
         return found
 
-    @asynccontextmanager
-    async def loaded(self, student: HomeworkStudent, name: str) -> AsyncIterator[Room | None]:
-        """Load a student's room for as long as it is needed. Yield None if it is lost. Raises RequestError."""
-        was_awake, room = self._rooms.is_awake(name), None
-        try:
-            await self._rooms.wake(name, self.seat(student, name).key, over_limit=True)
-            room = self._rooms.find(name)
-        except RequestError as error:
-            if error.code not in LOST:
-                raise
-        yield room
-        if room is not None and not was_awake and not room.viewers:
-            self._rooms.close(room, "idle", Errors.room_closed_after_viewing())
+    def loaded(self, student: HomeworkStudent, name: str) -> AbstractAsyncContextManager[Room | None]:
+        """Load a student's room for as long as it is needed, as `borrow_room` does."""
+        return borrow_room(self._rooms, self.seat(student, name))
 
     # Deletion
 

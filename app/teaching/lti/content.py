@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from base64 import urlsafe_b64decode, urlsafe_b64encode
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, time
@@ -16,13 +17,25 @@ from app.learning.lessons import Catalogue
 from app.teaching.lti.errors import LaunchError
 from app.teaching.lti.launch import Launch
 from app.teaching.lti.records import Selection
+from app.teaching.roster.names import MAX_TITLE_LENGTH
 from raft_core.practice import TYPES
+from raft_core.practice.puzzles.authored import read_script
+from raft_core.practice.puzzles.goals import PuzzleError
+from raft_core.practice.puzzles.ready import ready_puzzles
 
-KINDS: Final[Mapping[str, KindName]] = {"": "homework", "class": "lecture", "practice": "practice", "quiz": "quiz"}
+KINDS: Final[Mapping[str, KindName]] = {
+    "": "homework",
+    "class": "lecture",
+    "practice": "practice",
+    "quiz": "quiz",
+    "puzzle": "puzzle",
+}
 """The kinds of assignment, by the value of the parameter `opens`."""
 EXERCISE: Final = re.compile(r"([a-z0-9_-]+):([1-9])(?::([1-9][0-9]?))?")
 """A problem type, its level, and for a quiz the number of problems."""
 PERCENT: Final = re.compile(r"([0-9]+\.?[0-9]*|\.[0-9]+) ?%?")
+MAX_LINKED_PUZZLE: Final = 6_000
+"""The maximum length of the parameter that carries a puzzle's handout."""
 EARLIEST: Final = 1_000_000_000
 """The year 2001. A smaller number, such as 20270115, is not meant as a timestamp."""
 
@@ -53,6 +66,7 @@ class Content:
             "lesson": options.get("lesson", ""),
             "scenario": options.get("scenario") or " ".join(options.get("scenarios", ())),
             "exercises": " ".join(":".join(map(str, each.values())) for each in options.get("exercises", ())),
+            "puzzle": options.get("ready") or pack_handout(options.get("puzzle", "")),
             "due": str(self.due or ""),
             "late_per_day": f"{self.late_per_day:g}" if self.late_per_day else "",
             "opens": next(name for name, kind in KINDS.items() if kind == self.kind),
@@ -61,7 +75,10 @@ class Content:
         return {name: value for name, value in values.items() if value}
 
     def default_title(self, catalogue: Catalogue) -> str:
-        """Return the title of the lesson, of its only selected scenario, or of the first problem type."""
+        """Return the title of the lesson, its only selected scenario, the puzzle, or the first problem type."""
+        if self.kind == "puzzle":
+            script = read_script(self.options.get("puzzle") or ready_puzzles()[self.options["ready"]])
+            return script.title[:MAX_TITLE_LENGTH] or "Puzzle"
         if "exercises" in self.options:
             return str(TYPES[self.options["exercises"][0]["type"]].title)
         lesson = catalogue.lesson(self.options["lesson"])
@@ -76,13 +93,15 @@ def content_of(launch: Launch, catalogue: Catalogue) -> Content | None:
 
 
 def parse_content(parameters: Mapping[str, str], catalogue: Catalogue) -> Content | None:
-    """Parse a link's parameters. Return None if they name no lesson, scenario or problem type that exists.
+    """Parse a link's parameters. Return None if they name no lesson, scenario, puzzle or problem type that exists.
 
     Raises LaunchError for a due date or a penalty that can't be read.
     """
     kind = KINDS.get(parameters.get("opens", ""), "homework")
     if kind in ("practice", "quiz"):
         options = _parse_exercises(kind, parameters.get("exercises", ""))
+    elif kind == "puzzle":
+        options = _parse_puzzle(parameters.get("puzzle", "").strip())
     else:
         options = _parse_lesson(kind, parameters, catalogue)
     if options is None:
@@ -136,6 +155,24 @@ def _parse_lesson(kind: KindName, parameters: Mapping[str, str], catalogue: Cata
     if kind == "lecture":
         return {"lesson": lesson.id, "scenario": scenarios[0]}
     return {"lesson": lesson.id, "scenarios": scenarios}
+
+
+def pack_handout(handout: str) -> str:
+    """Return a puzzle's handout as a parameter. It is on one line, and has nothing that a platform would substitute."""
+    return urlsafe_b64encode(handout.encode()).decode().rstrip("=")
+
+
+def _parse_puzzle(value: str) -> dict[str, Any] | None:
+    if value in ready_puzzles():
+        return {"ready": value}
+    if not 0 < len(value) <= MAX_LINKED_PUZZLE:
+        return None
+    try:
+        handout = urlsafe_b64decode(f"{value}==").decode()
+        read_script(handout)
+    except ValueError, PuzzleError:
+        return None
+    return {"puzzle": handout}
 
 
 def _parse_exercises(kind: KindName, value: str) -> dict[str, Any] | None:

@@ -105,7 +105,7 @@ class GradeSync:
         possible = grade.marks.possible if grade.marks is not None else gradebook.possible(assignment)
         if grade.points is None or not possible:
             return None
-        lines = [correction.comment] if correction is not None and correction.comment else []
+        lines = [comment] if (comment := gradebook.comment(assignment, student)) else []
         if grade.marks is not None and self._courses.kinds[assignment.kind].has_reports:
             lines.append(connection.base_url + report_path(course, assignment, student, self._courses.services.signer))
         return Score(
@@ -161,7 +161,10 @@ class GradeSync:
         is_withheld = self._courses.kinds[assignment.kind].withholds(
             course, assignment, key.student, self._courses.now()
         )
-        if is_withheld or self._courses.final(course, assignment, key.student).status == "grading":
+        # A mark is saved while staff type it, and Canvas would keep every version of its comment.
+        mark = self._courses.kinds[assignment.kind].mark(course, assignment, key.student)
+        is_typing = mark is not None and self._courses.now() < mark["at"] + PENDING_S
+        if is_withheld or is_typing or self._courses.final(course, assignment, key.student).status == "grading":
             self._jobs[key] = replace(job, run_at=monotonic() + PENDING_S)
             return None
         if previous is not None and score.is_same(previous):
@@ -253,5 +256,7 @@ class GradeSync:
             # A hand-in does not show new work, because the server collects homework by itself on the due date.
             member = self._courses.homework.member(assignment, key.student)
             worked_at = member.acted_at if member is not None else 0
+        if (mark := self._courses.kinds[assignment.kind].mark(course, assignment, key.student)) is not None:
+            worked_at = max(worked_at, mark["at"])
         by_staff = (assignment.corrections.get(key.student), assignment.extensions.get(key.student))
         return max([worked_at, *(each.at for each in by_staff if each is not None)])

@@ -15,6 +15,7 @@ from app.common.languages import Words
 from app.learning.practice.documents import translate
 from app.learning.practice.syllabus import syllabus_document
 from app.teaching.context import Context
+from app.teaching.courses.kinds.puzzle_files import list_ready
 from app.teaching.courses.material import offered_lesson
 from app.teaching.courses.plans import plan_document, read_plans
 from app.teaching.grading.weights import HOMEWORK_WEIGHTS, LECTURE_WEIGHTS
@@ -54,10 +55,12 @@ def _assignment_choices(context: Context, words: Words) -> dict[str, Any]:
     return {
         "lessons": [offered_lesson(lesson, context.catalogue) for lesson in lessons if lesson.scenarios],
         "types": translate(syllabus_document(), words)["types"],
+        "puzzles": list_ready(),
         "stages": [stage.name for stage in STAGES],
         "weights": {
             "lecture": {**LECTURE_WEIGHTS, "total": 10},
             "homework": {**HOMEWORK_WEIGHTS, "total": 100},
+            "puzzle": {"total": 10},
             **{kind: {"total": 100} for kind in ("practice", "quiz", "project")},
         },
     }

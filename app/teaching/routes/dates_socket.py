@@ -36,6 +36,11 @@ def dates_socket_router(context: Context) -> APIRouter:
     def dates(course: str, assignment: str, student: str | None) -> Dates:
         return courses.find(course).find_assignment(assignment).dates_for(student, courses.now())
 
+    def own_puzzle(identity: str, assignment: str, student: str) -> object:
+        course = courses.find(identity)
+        own = courses.puzzle.own_document(course, course.find_assignment(assignment), student)
+        return {**dates(identity, assignment, student), "handed_in": own["handed_in"], "marking": own["marking"]}
+
     @router.websocket("/ws/homework/{identity}/dates")
     async def watch_homework(websocket: WebSocket, identity: str) -> None:
         def admit() -> Reader:
@@ -56,7 +61,8 @@ def dates_socket_router(context: Context) -> APIRouter:
             course = courses.find(identity)
             if (student := CourseAccess(context).student(websocket, course)) is None:
                 raise RequestError("not_identified", CourseErrors.not_identified(), where="cookie", status=401)
-            course.find_assignment(assignment, visible_at=courses.now())
+            if course.find_assignment(assignment, visible_at=courses.now()).kind == "puzzle":
+                return lambda: own_puzzle(identity, assignment, student.id)
             return lambda: dates(identity, assignment, student.id)
 
         await serve(websocket, admit)

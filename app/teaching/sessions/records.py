@@ -43,6 +43,7 @@ class _WeightNames(TypedDict, total=False):
     total: float
     problems: float
     asked_only: float
+    explanation: float
 
 
 WeightFields = Annotated[dict[str, float], NamesOf(_WeightNames)]

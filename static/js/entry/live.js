@@ -62,6 +62,10 @@ const saveWork = async (lab, seat) =>
 /** @type {import("../lab/puzzle/make.js").PuzzleUse[]} */
 const PUZZLE_USES = [
   {
+    says: t("Assign in a course…"),
+    does: async (text) => await (await import("../teaching/courses/assign_puzzle.js")).assignPuzzle(text),
+  },
+  {
     says: t("Pose in a lecture…"),
     does: async (text) => await (await import("../teaching/lectures/pose_puzzle.js")).posePuzzle(text),
   },
@@ -94,7 +98,7 @@ async function warnIfAssigned(lesson) {
 
 /**
  * @typedef {import("../teaching/lectures/student/attending.js").Attending|
- *   import("../teaching/homework/working.js").Working} Attending
+ *   import("../teaching/homework/working.js").Working|import("../teaching/homework/puzzle.js").PuzzleHomework} Attending
  */
 
 /**
@@ -106,6 +110,7 @@ async function attend() {
   const [id, homework] = [fields.get("class"), fields.get("homework")];
   if (id !== null) return await (await import("../teaching/lectures/student/attending.js")).attendLecture(id, fields);
   if (homework !== null) return await (await import("../teaching/homework/working.js")).workAt(homework, fields);
+  if (fields.has("assignment")) return await (await import("../teaching/homework/puzzle.js")).solveAt(fields);
   return null;
 }
 

@@ -1,6 +1,6 @@
 // Generated from wire.course.assignments by `make frame-types`. Do not edit.
 
-/** @typedef {"lecture"|"homework"|"practice"|"quiz"|"project"} KindName */
+/** @typedef {"lecture"|"homework"|"puzzle"|"practice"|"quiz"|"project"} KindName */
 
 /**
  * The settings that staff can change. Their names are stored, so they never change.
@@ -20,7 +20,7 @@
  * A request to add an assignment. Omitted `weights` get the defaults of the kind.
  *
  * `options` depend on the kind. Lecture: `lesson`, `scenario`, `next_scenarios`, `starts`, `notes`. Homework:
- * `lesson`, `scenarios`, `unsigned`.
+ * `lesson`, `scenarios`, `unsigned`. Puzzle: `ready`, or the author's file as `puzzle`.
  * Project: `stages`, `trust_reports`, and `source`, which is "report" or "gradescope".
  *
  * If `accept_late` is false, the assignment closes when it is due. If it is true, only `closes` closes it. By default,
@@ -30,7 +30,7 @@
  * @property {number|null} [due]
  * @property {number|null} [closes]
  * @property {boolean|null} [accept_late]
- * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {"lecture"|"homework"|"puzzle"|"practice"|"quiz"|"project"} kind
  * @property {string} title
  * @property {number} [late_per_day]
  * @property {{[key: string]: number}} [weights]
@@ -45,7 +45,7 @@
  * @property {number|null} [due]
  * @property {number|null} [closes]
  * @property {boolean|null} [accept_late]
- * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {"lecture"|"homework"|"puzzle"|"practice"|"quiz"|"project"} kind
  * @property {string} title
  * @property {number} [late_per_day]
  * @property {{[key: string]: number}} [weights]
@@ -90,7 +90,7 @@
  * @property {{[key: string]: number}} weights
  * @property {{[key: string]: unknown}} options
  * @property {string} id
- * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {"lecture"|"homework"|"puzzle"|"practice"|"quiz"|"project"} kind
  * @property {"scheduled"|"open"|"closed"} state
  * @property {string} revision
  * @property {string} target
@@ -102,7 +102,7 @@
  * An assignment with the number of students who have a score, are missing, excused, or being graded.
  *
  * `left_out` is the reason why an export omits it unless it is chosen. `lessons` has the titles of the lessons that
- * were taught in a lecture, by ID. `handed_in` counts the projects that wait for staff to test them.
+ * were taught in a lecture, by ID. `handed_in` counts the projects and explanations that wait for staff.
  * @typedef {object} AssignmentSummary
  * @property {string} title
  * @property {number|null} opens
@@ -112,7 +112,7 @@
  * @property {{[key: string]: number}} weights
  * @property {{[key: string]: unknown}} options
  * @property {string} id
- * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {"lecture"|"homework"|"puzzle"|"practice"|"quiz"|"project"} kind
  * @property {"scheduled"|"open"|"closed"} state
  * @property {string} revision
  * @property {string} target
@@ -143,7 +143,7 @@
  *
  * `starts` is the date of a lecture.
  * @typedef {object} Announcement
- * @property {"lecture"|"homework"|"practice"|"quiz"|"project"} kind
+ * @property {"lecture"|"homework"|"puzzle"|"practice"|"quiz"|"project"} kind
  * @property {string} title
  * @property {number|null} opens
  * @property {number|null} due

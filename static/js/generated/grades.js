@@ -90,6 +90,7 @@
  * @property {boolean} corrected
  * @property {boolean} self_reported
  * @property {Answered|null} answered
+ * @property {"waiting"|"again"|"marked"} [marking]
  */
 
 /**
@@ -162,7 +163,7 @@
  * `awaits_hand_in` is true if homework has work that is not handed in. Staff send `version` with a correction or an
  * extension, so that it cannot undo a newer one. `readings` follow the scenarios of a lecture or homework, and earn no
  * points. Work is `in_progress` if it is not due yet and its score says little: a practice set that is not complete,
- * or homework that has no points so far.
+ * homework that has no points so far, or a puzzle that isn't marked. `mark` is for a puzzle's explanation.
  * @typedef {object} Grade
  * @property {"none"|"started"|"missing"|"grading"|"graded"|"failed"|"excused"|"handed_in"} status
  * @property {number|null} points
@@ -171,6 +172,7 @@
  * @property {boolean} corrected
  * @property {boolean} self_reported
  * @property {Answered|null} answered
+ * @property {"waiting"|"again"|"marked"} [marking]
  * @property {AssignmentDocument} assignment
  * @property {Reading[]} readings
  * @property {"scheduled"|"open"|"closed"} state
@@ -183,6 +185,7 @@
  * @property {boolean} awaits_hand_in
  * @property {Extension|null} extension
  * @property {Correction|null} correction
+ * @property {Correction|null} mark
  * @property {Excuse|null} excuse
  * @property {string} version
  * @property {boolean} in_progress
@@ -200,6 +203,7 @@
  * @property {boolean} corrected
  * @property {boolean} self_reported
  * @property {Answered|null} answered
+ * @property {"waiting"|"again"|"marked"} [marking]
  * @property {AssignmentDocument} assignment
  * @property {Reading[]} readings
  * @property {"scheduled"|"open"|"closed"} state
@@ -212,6 +216,7 @@
  * @property {boolean} awaits_hand_in
  * @property {Extension|null} extension
  * @property {Correction|null} correction
+ * @property {Correction|null} mark
  * @property {Excuse|null} excuse
  * @property {string} version
  * @property {boolean} in_progress

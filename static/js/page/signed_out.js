@@ -9,7 +9,7 @@ let channel;
 
 /** Return whether the page shows something of a course, a lecture or homework. */
 const isPersonal = () =>
-  document.body.matches(".teaching, :has(#graded)") || /[?&](class|homework|watch)=/.test(location.search);
+  document.body.matches(".teaching, :has(#graded)") || /[?&](class|homework|assignment|watch)=/.test(location.search);
 
 /** Delete the tab's unsent answers to graded problems if somebody has signed out since they were typed. */
 function forgetDrafts() {

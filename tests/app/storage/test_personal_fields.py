@@ -17,7 +17,16 @@ from tests.app.storage.test_released_kinds import declared_types, name_of, read_
 
 SUBJECTS = {"class": "member", "homework": "member", "lti": "member", "course": "student", "course-grades": "student"}
 """The field by which erasure finds a person's records, in the streams that several students share."""
-OF_ONE_STUDENT = ("handed-in", "course-project", "course-source", "course-reasons", "attempts", "outcomes")
+OF_ONE_STUDENT = (
+    "handed-in",
+    "course-project",
+    "course-source",
+    "course-puzzle",
+    "course-traces",
+    "course-reasons",
+    "attempts",
+    "outcomes",
+)
 """The streams that are deleted as a whole with their student."""
 
 

@@ -58,7 +58,7 @@ def test_three_week_course_with_a_roster_and_a_later_start_can_be_copied(new_con
     expect(page.get_by_text("0 of 2 students joined")).to_be_visible()
     expect(page.locator(".first-steps")).to_contain_text(f"Nothing is open yet. “{HOMEWORK}” opens on Thu, Mar 21")
     planned = schedule_of(page)
-    assert (len(planned), sum(points for _, points in planned.values())) == (14, 100)
+    assert (len(planned), sum(points for _, points in planned.values())) == (16, 100)
     assert planned["Lecture 2: Elections and replication"] == ("Mon 2041-03-25 10:00", 2)
     assert planned["Final quiz"] == ("Wed 2041-04-10 23:59", 15)
     expect(staff.item("Final quiz")).to_contain_text(re.compile(r"Due Wed, Apr 10, 11:59\sPM GMT\+2"))

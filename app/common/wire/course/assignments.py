@@ -15,7 +15,7 @@ from app.common.wire.course.base import (
     Time,
 )
 
-KindName = Literal["lecture", "homework", "practice", "quiz", "project"]
+KindName = Literal["lecture", "homework", "puzzle", "practice", "quiz", "project"]
 LeftOut = Literal["not_begun", "open_quiz"]
 AssignmentState = Literal["scheduled", "open", "closed"]
 
@@ -48,7 +48,7 @@ class NewAssignment(AssignmentRequest):
     """A request to add an assignment. Omitted `weights` get the defaults of the kind.
 
     `options` depend on the kind. Lecture: `lesson`, `scenario`, `next_scenarios`, `starts`, `notes`. Homework:
-    `lesson`, `scenarios`, `unsigned`.
+    `lesson`, `scenarios`, `unsigned`. Puzzle: `ready`, or the author's file as `puzzle`.
     Project: `stages`, `trust_reports`, and `source`, which is "report" or "gradescope".
 
     If `accept_late` is false, the assignment closes when it is due. If it is true, only `closes` closes it. By default,
@@ -106,7 +106,7 @@ class AssignmentSummary(AssignmentDocument):
     """An assignment with the number of students who have a score, are missing, excused, or being graded.
 
     `left_out` is the reason why an export omits it unless it is chosen. `lessons` has the titles of the lessons that
-    were taught in a lecture, by ID. `handed_in` counts the projects that wait for staff to test them.
+    were taught in a lecture, by ID. `handed_in` counts the projects and explanations that wait for staff.
     """
 
     graded: int

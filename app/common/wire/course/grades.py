@@ -34,8 +34,10 @@ Status = Literal["none", "started", "missing", "grading", "graded", "failed", "e
 `none` and `started`: nothing is submitted, and there is still time. `missing`: nothing was submitted by the due date.
 `grading`: the points, if any, are about to be updated. `failed`: the work could not be graded, and is tried again.
 `excused`: the assignment does not count for the student, and has no points.
-`handed_in`: a project has no points until staff have tested it.
+`handed_in`: a project has no points until staff have tested it, and a puzzle until they have marked it.
 """
+MarkingState = Literal["waiting", "again", "marked"]
+"""The state of a puzzle's explanation. `again`: it has changed since it was marked."""
 
 
 class NewExtension(PreviewedChange):
@@ -118,6 +120,7 @@ class Cell(TypedDict):
     corrected: bool
     self_reported: bool
     answered: Answered | None
+    marking: NotRequired[MarkingState]
 
 
 class Row(Student):
@@ -179,7 +182,7 @@ class Grade(Cell):
     `awaits_hand_in` is true if homework has work that is not handed in. Staff send `version` with a correction or an
     extension, so that it cannot undo a newer one. `readings` follow the scenarios of a lecture or homework, and earn no
     points. Work is `in_progress` if it is not due yet and its score says little: a practice set that is not complete,
-    or homework that has no points so far.
+    homework that has no points so far, or a puzzle that isn't marked. `mark` is for a puzzle's explanation.
     """
 
     assignment: AssignmentDocument
@@ -194,6 +197,7 @@ class Grade(Cell):
     awaits_hand_in: bool
     extension: Extension | None
     correction: Correction | None
+    mark: Correction | None
     excuse: Excuse | None
     version: str
     in_progress: bool

@@ -6,7 +6,17 @@ staff's.
 
 from typing import Final
 
-from app.teaching.routes.courses import assignments, course, enrolment, material, problems, projects, review, student
+from app.teaching.routes.courses import (
+    assignments,
+    course,
+    enrolment,
+    material,
+    problems,
+    projects,
+    puzzles,
+    review,
+    student,
+)
 
 ROUTERS: Final = (
     *course.ROUTERS,
@@ -15,6 +25,7 @@ ROUTERS: Final = (
     *student.ROUTERS,
     *problems.ROUTERS,
     projects.projects_router,
+    *puzzles.ROUTERS,
     review.review_router,
     *material.ROUTERS,
 )

@@ -26,6 +26,7 @@ from app.teaching.courses.course import Course, Staff, Student
 from app.teaching.courses.creation import create_preview
 from app.teaching.routes.course_access import cookie_name
 from app.teaching.routes.courses.auth import CourseAuth, respond
+from app.teaching.routes.courses.puzzles import MAX_PUZZLE_BYTES
 from app.teaching.routes.courses.reports import report_response
 
 PREVIEW_FIELDS: Final = tuple(PreviewedChange.model_fields)
@@ -42,7 +43,7 @@ def assignments_router(context: Context) -> APIRouter:
     @router.post("/assignments")
     async def add(request: Request, identity: str) -> JSONResponse:
         """Add an assignment."""
-        body = await auth.body(request, PreviewedAssignment)
+        body = await auth.body(request, PreviewedAssignment, MAX_PUZZLE_BYTES)
         course, staff = auth.staff(request, identity)
         if course.is_implicit:
             auth.owner(request, identity)
@@ -65,7 +66,7 @@ def assignments_router(context: Context) -> APIRouter:
     @router.patch("/assignments/{assignment}")
     async def change(request: Request, identity: str, assignment: str) -> JSONResponse:
         """Change an assignment. Grades that depend on the change are computed again."""
-        body = await auth.body(request, AssignmentChange)
+        body = await auth.body(request, AssignmentChange, MAX_PUZZLE_BYTES)
         course, staff = auth.staff(request, identity)
         given = body.model_dump(exclude_unset=True, exclude={"version", *PREVIEW_FIELDS})
         nullable = AssignmentRequest.model_fields

@@ -39,7 +39,7 @@ def review_router(context: Context) -> APIRouter:
         labels = {student: course.label(course.students[student])}
         work: Work = {
             "rounds": await summarize_rounds(courses, [found], labels, context.words(request).tag),
-            "runs": [run.summary for run in await find_runs(courses, found, student, context.signer)],
+            "runs": [run.summary for run in await find_runs(courses, course, found, student, context.signer)],
             "exercises": [
                 {"id": each["id"], "title": each["title"], "level": each["level"], "results": each["results"]}
                 for each in (problems.progress() if problems is not None else ())
@@ -51,8 +51,8 @@ def review_router(context: Context) -> APIRouter:
     @router.get("/runs/{number}", response_class=HTMLResponse)
     async def replay(request: Request, identity: str, assignment: str, student: str, number: int) -> HTMLResponse:
         """Return one of the runs, numbered from 1, as a page that replays it."""
-        _, found = authorize(request, identity, assignment, student)
-        runs = await find_runs(courses, found, student, context.signer)
+        course, found = authorize(request, identity, assignment, student)
+        runs = await find_runs(courses, course, found, student, context.signer)
         text = await runs[number - 1].read() if 0 < number <= len(runs) else None
         page = await context.workers.submit(replay_page, text) if text is not None else None
         if page is None:

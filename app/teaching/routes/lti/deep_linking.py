@@ -17,7 +17,9 @@ from app.common.texts import Errors, Launches
 from app.learning.lessons.document import catalogue_document
 from app.learning.practice.syllabus import LAB_ANSWERS
 from app.teaching.context import Context
-from app.teaching.lti.content import Content, parse_content
+from app.teaching.courses.kinds.puzzle_files import list_ready, read_assigned
+from app.teaching.courses.texts import CourseErrors
+from app.teaching.lti.content import MAX_LINKED_PUZZLE, Content, pack_handout, parse_content
 from app.teaching.lti.deep_linking import PICKER_PURPOSE, DeepLinkRequest, content_item, response_claims
 from app.teaching.lti.errors import LaunchError
 from app.teaching.lti.links import LinkedAssignments
@@ -47,6 +49,7 @@ def picker_page(context: Context, request: Request, target: DeepLinkRequest | Em
         is_canvas=origin is not None and origin.is_canvas,
         lessons=catalogue_document(catalogue),
         project="/".join(PROJECT) if has_project else "",
+        puzzles=list_ready(),
         lab_answers=LAB_ANSWERS,
         problem_types=sorted(TYPES.values(), key=lambda each: each.order),
         state=sign_state(PICKER_PURPOSE, asdict(target), context.signer, time() + PICKER_TIMEOUT_S),
@@ -65,6 +68,8 @@ def deep_linking_router(context: Context) -> APIRouter:
             form = await read_form(request)
             target = verify_state(PICKER_PURPOSE, form.get("wish", ""), context.signer, time())
             form["lesson"], _, form["scenario"] = form.get("chosen", "").partition("/")
+            if form.get("opens") == "puzzle" and not form.get("puzzle"):
+                form["puzzle"] = await _pack_file(context, form.get("puzzle_file", ""))
             content = parse_content(form, context.catalogue)
             if content is None:
                 raise LaunchError("nothing_chosen", Launches.nothing_chosen(), 422)
@@ -79,6 +84,14 @@ def deep_linking_router(context: Context) -> APIRouter:
             return error_page(context, request, error)
 
     return router
+
+
+async def _pack_file(context: Context, text: str) -> str:
+    """Return the parameter for an author's file. The platform gets only the handout. Raises RequestError."""
+    packed = pack_handout((await context.workers.for_visitor("lti").submit(read_assigned, text))["puzzle"])
+    if len(packed) > MAX_LINKED_PUZZLE:
+        raise LaunchError("bad_puzzle", CourseErrors.puzzle_too_long(), 422)
+    return packed
 
 
 async def _respond_to_platform(

@@ -147,7 +147,7 @@ class PuzzlePanel {
       vm.branches.find(({ id }) => id === puzzle.best_branch && id !== vm.branch);
     const again = () => startAgain(lab, puzzle.start);
     return html`
-      ${drawTask(puzzle)}
+      ${drawTask(vm.inAssignment ? { ...puzzle, points: 0, explain_points: 0 } : puzzle)}
       <div class="puzzle-verdict" data-state="${state}">
         <p role="status">${isSolved && icon("check")}${says}</p>
         ${position !== undefined && position !== vm.position && !vm.playing &&

@@ -7,6 +7,9 @@ import { field, fieldRow } from "../shared/fields.js";
 import { IDENTITY_OPTIONS } from "./labels.js";
 import { t } from "../../words/translate.js";
 
+/** The default length of a new course. */
+export const TERM_S = 120 * 86_400;
+
 /** @typedef {{title: string, ends: string, asks: string, time_zone: string}} CourseState */
 
 /**

@@ -8,6 +8,7 @@
 import { lectureDate, shownDate, shownDeadline } from "../../words/dates.js";
 import { classes, html } from "../../page/html.js";
 import { assignedReading } from "../../page/reading.js";
+import { commentHeading } from "../shared/comments.js";
 import { GRADE_STATUSES, KIND_LABELS } from "./labels.js";
 import { count, shownPoints } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
@@ -27,6 +28,7 @@ import { rowTitle } from "./templates.js";
 export const SOURCES = {
   lecture: t("The points come from the questions and the graded problems that were asked."),
   practice: t("The points come from mastering each level, with as many tries as needed."),
+  puzzle: t("The points come from reaching the goal, and from the explanation if the puzzle asks for one."),
   quiz: t("Each problem has one attempt. Scores and feedback appear when the quiz closes."),
   project: t("The points come from the test stages that the program passes."),
 };
@@ -58,7 +60,9 @@ export const remarksOn = (cell, possible) =>
     cell.extended && t("extended"),
     cell.corrected && t("corrected"),
     cell.corrected && (cell.points ?? 0) > possible && t("above the maximum"),
-    cell.status === "handed_in" && t("not tested yet"),
+    cell.status === "handed_in" && !cell.marking && t("not tested yet"),
+    cell.marking === "waiting" && t("waiting to be marked"),
+    cell.marking === "again" && t("needs marking again"),
     cell.self_reported && t("unchecked"),
   ].flatMap((remark) => remark || []);
 
@@ -108,7 +112,7 @@ function describeSource({ kind, weights, problem_share: percent }) {
  */
 export function describeWeights(assignment) {
   const { weights } = assignment;
-  const each = assignment.problem_share === 100 ? [] : [
+  const each = assignment.problem_share === 100 || assignment.kind === "puzzle" ? [] : [
     weights.questions > 0 && t("Each right answer has a weight of {n}.", { n: shownPoints(weights.questions) }),
     weights.goals > 0 && t("Each goal has a weight of {n}.", { n: shownPoints(weights.goals) }),
     weights.participation > 0 && t("Participation has a weight of {n}.", { n: shownPoints(weights.participation) }),
@@ -283,7 +287,7 @@ function facts(grade) {
  * Return the notes that staff have added to a grade.
  * @param {Grade} grade
  */
-function staffNotes({ extension, correction, excuse, computed }) {
+function staffNotes({ extension, correction, excuse, computed, mark, marking }) {
   const note = (/** @type {string} */ heading, /** @type {string} */ text) =>
     html`<p class="grade-note"><b>${heading}</b>${text && html`<span>${text}</span>`}</p>`;
   const corrected = correction &&
@@ -297,7 +301,11 @@ function staffNotes({ extension, correction, excuse, computed }) {
   }
   const extended = extension &&
     t("{name} extended the due date to {date}.", { name: extension.by, date: shownDeadline(extension.due) });
-  return html`${extended && note(extended, extension.reason)}${corrected && note(corrected, correction.comment)}`;
+  return html`
+    ${extended && note(extended, extension.reason)}
+    ${mark?.comment && note(commentHeading(mark, marking), mark.comment)}
+    ${corrected && note(corrected, correction.comment)}
+  `;
 }
 
 /**

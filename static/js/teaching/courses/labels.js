@@ -18,6 +18,7 @@ export const GRADE_STATUSES = {
 export const KIND_LABELS = {
   lecture: t("Lecture"),
   homework: t("Homework"),
+  puzzle: t("Puzzle"),
   practice: t("Practice set"),
   quiz: t("Quiz"),
   project: t("Project"),
@@ -39,6 +40,7 @@ export const IDENTIFIER_LABELS = { sis_id: t("Student ID"), login: t("Login"), e
 export const KIND_SUMMARIES = {
   lecture: t("You present, and the class votes on questions."),
   homework: t("A lesson and the generated problems that go with it."),
+  puzzle: t("Students reach a goal in the lab and explain their run."),
   practice: t("Students keep trying until they master the levels you choose."),
   quiz: t("One attempt per problem. Feedback appears after it closes."),
   project: t("Students write their own Raft and pass its test stages."),

@@ -12,12 +12,11 @@ import { t } from "../../words/translate.js";
 import { authenticate } from "../shared/instructor.js";
 import { offerSignOut } from "../shared/sign_out.js";
 import { muted } from "../shared/templates.js";
-import { courseState, courseValues, settingFields, titleField } from "./course_fields.js";
+import { courseState, courseValues, settingFields, TERM_S, titleField } from "./course_fields.js";
 import { courseLinks } from "./course_links.js";
 import { createRosterField } from "../shared/roster_field.js";
 import { createSchedule } from "./schedule.js";
 
-const TERM_S = 120 * 86_400;
 const KEY_INPUT = { look: "mono", type: "password", required: true, autocomplete: "current-password", hint: KEY_HINT };
 
 const newCourse = document.getElementById("new-course");

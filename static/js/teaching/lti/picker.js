@@ -19,8 +19,9 @@ function setField(name, value) {
 }
 
 function update() {
+  const shown = [kind(), kind() === "puzzle" && !input("puzzle").value && "own-puzzle"];
   for (const part of form.querySelectorAll("[data-kinds]")) {
-    part.toggleAttribute("hidden", !part.getAttribute("data-kinds")?.split(" ").includes(kind()));
+    part.toggleAttribute("hidden", !part.getAttribute("data-kinds")?.split(" ").some((each) => shown.includes(each)));
   }
   // A disabled field is neither validated nor submitted.
   for (const field of form.querySelectorAll("input")) field.disabled = field.closest("[hidden]") !== null;
@@ -29,6 +30,9 @@ function update() {
 }
 
 form.addEventListener("change", update);
+input("puzzle-file").addEventListener("change", async () => {
+  setField("puzzle_file", await input("puzzle-file").files?.[0]?.text() ?? "");
+});
 form.addEventListener("submit", () => {
   const count = kind() === "quiz" ? `:${input("count").value}` : "";
   setField("exercises", selectedTypes().map((type) => `${type}:${input("level").value}${count}`).join(" "));

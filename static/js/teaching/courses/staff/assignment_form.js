@@ -42,6 +42,7 @@ import { viewHead } from "./view.js";
 const HEADINGS = {
   lecture: t("New lecture"),
   homework: t("New homework"),
+  puzzle: t("New puzzle"),
   practice: t("New practice set"),
   quiz: t("New quiz"),
   project: t("New project"),

@@ -35,6 +35,10 @@ function mainButton(context, assignment) {
     return create(state === "scheduled" ? t("Start lecture") : t("Dashboard"), open, state !== "closed");
   }
   if (kind === "homework") return create(t("Progress"), open);
+  if (kind === "puzzle") {
+    const label = options.explain ? tc("marking", "Mark") : t("Hand-ins");
+    return linkButton(label, `#marking/${id}`, { look: assignment.handed_in > 0 && "primary", subject: title });
+  }
   if (kind !== "project") return false;
   return options.source === "gradescope"
     ? create(t("Import scores"), () => importScores(context, assignment))
@@ -59,7 +63,10 @@ function assignmentRow(context, assignment) {
   ];
   const counts = [
     t("{n} of {all} graded", { n: count(graded), all: count(students) }),
-    handed_in > 0 && t("{n} handed in and waiting to be checked", { n: count(handed_in) }),
+    handed_in > 0 &&
+    (kind === "puzzle"
+      ? t("{n} waiting to be marked", { n: count(handed_in) })
+      : t("{n} handed in and waiting to be checked", { n: count(handed_in) })),
     missing > 0 && t("{n} missing", { n: count(missing) }),
     excused > 0 && t("{n} excused", { n: count(excused) }),
     mean !== null && t("mean {points}", { points: shownPoints(mean) }),

@@ -84,7 +84,9 @@ function formatValue(name, value) {
   if (typeof value === "number") return DATES.has(name) ? shownTimestamp(value) : shownPoints(value);
   if (Array.isArray(value)) return withSemicolons(value.map((item) => formatValue(name, item)));
   if (typeof value === "object") {
-    return clauses(Object.entries(value).map(([key, item]) => `${key} ${formatValue(key, item)}`));
+    // A puzzle's script is too long for a line, and its task is listed.
+    const entries = Object.entries(value).filter(([key]) => key !== "puzzle");
+    return clauses(entries.map(([key, item]) => `${key} ${formatValue(key, item)}`));
   }
   return String(NAMED_VALUES[name]?.[String(value)] ?? value);
 }

@@ -5,11 +5,11 @@
 /** @import { Column, Filters } from "./student_table.js" */
 /** @import { Context } from "./view.js" */
 
-import { button } from "../../../page/buttons.js";
+import { button, linkButton } from "../../../page/buttons.js";
 import { html } from "../../../page/html.js";
 import { GRADE_STATUSES } from "../labels.js";
 import { shownPoints } from "../../../words/numbers.js";
-import { t } from "../../../words/translate.js";
+import { t, tc } from "../../../words/translate.js";
 import { explainNoPoints, remarksOn } from "../grade_card.js";
 import { api } from "../page.js";
 import { emptyList } from "../templates.js";
@@ -41,6 +41,7 @@ const FILTERS = {
     t("With an extension, correction or excuse"),
     ({ extended, corrected, status }) => extended || corrected || status === "excused",
   ),
+  unmarked: withAnyCell(t("With an explanation to mark"), ({ marking }) => Boolean(marking) && marking !== "marked"),
   dropped: { label: t("Dropped"), matches: ({ dropped }) => dropped },
 };
 
@@ -117,6 +118,16 @@ function noPointsNote(assignment) {
   return reason && html`<p class="view-lead"><b>${assignment.title}:</b> ${reason}</p>`;
 }
 
+/** @param {AssignmentSummary} assignment */
+const markingNote = ({ id, kind, title, handed_in: n }) =>
+  kind === "puzzle" && n > 0 &&
+  html`
+    <p class="strip">
+      <span>${t("{title}: {n:explanation is|explanations are} waiting to be marked.", { title, n })}</span>
+      ${linkButton(tc("marking", "Mark"), `#marking/${id}`, { subject: title })}
+    </p>
+  `;
+
 /** @param {Context} context */
 export async function gradebookView(context) {
   const { course, refreshSoon } = context;
@@ -132,6 +143,7 @@ export async function gradebookView(context) {
   return html`
     ${viewHead(t("Gradebook"), course.assignments.length > 0 && html`${more}${exportButton}`)}
     ${gradebook.assignments.map(noPointsNote)}
+    ${gradebook.assignments.map(markingNote)}
     ${table(gradebook.students, course.is_implicit ? columns : [total, ...columns])}
   `;
 }

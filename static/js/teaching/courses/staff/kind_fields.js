@@ -1,6 +1,7 @@
 // The options and weights of each kind of assignment, as form fields.
 
 /** @import { KindName } from "../../../generated/assignments.js" */
+/** @import { ReadyPuzzle } from "../../../generated/puzzle_homework.js" */
 /** @import { OfferedLesson, OfferedScenario } from "../../../generated/material.js" */
 
 import { button, iconButton } from "../../../page/buttons.js";
@@ -16,12 +17,14 @@ import { describeParts, partsOf } from "../../shared/shares.js";
 import { SOURCES } from "../grade_card.js";
 import { main } from "../page.js";
 import { dateField, editedDate } from "./date_fields.js";
+import { puzzleOptions } from "./puzzle_fields.js";
 
 /**
  * The lessons, problem types and stages from which an assignment can be made.
  * @typedef {object} Choices
  * @property {OfferedLesson[]} lessons
  * @property {{name: string, title: string, lab_answers: boolean, levels: {summary: string}[]}[]} types
+ * @property {ReadyPuzzle[]} puzzles
  * @property {string[]} stages
  * @property {Record<string, Record<string, number>>} weights the defaults of each kind
  */
@@ -33,7 +36,7 @@ import { dateField, editedDate } from "./date_fields.js";
 /**
  * @typedef {{lesson?: string, scenario?: string, scenarios?: string[], exercises?: Exercise[], stages?: string[],
  *   source?: string, trust_reports?: boolean, unsigned?: number, starts?: number, notes?: string,
- *   next_scenarios?: string[]}} Options
+ *   next_scenarios?: string[], puzzle?: string}} Options
  */
 /** @typedef {{type: string, level: number, count?: number}} Exercise */
 
@@ -44,6 +47,7 @@ const WEIGHT_LABELS = {
   questions: t("Weight of each answer"),
   goals: t("Weight of each goal"),
   participation: t("Weight of participation"),
+  explanation: t("Weight of the explanation"),
 };
 /** @type {Record<string, string>} */
 const WEIGHT_HINTS = {
@@ -276,6 +280,7 @@ function projectOptions({ stages, source = "report", trust_reports = true }) {
 export const OPTION_FIELDS = {
   lecture: lectureOptions,
   homework: homeworkOptions,
+  puzzle: (options) => puzzleOptions(options, choices.puzzles),
   practice: (options) => exerciseOptions(options, false),
   quiz: (options) => exerciseOptions(options, true),
   project: projectOptions,
@@ -401,7 +406,7 @@ export function weightFields(kind, weights, showsAll, scenarios) {
   const names = [
     "total",
     ...(kind === "homework" ? ["problems"] : []),
-    ...(hasMinor ? minor : []),
+    ...(kind === "puzzle" ? ["goals", "explanation"] : hasMinor ? minor : []),
   ];
   /** @type {Record<string, number>} */
   const state = { problems: 0, ...weights };
@@ -410,9 +415,10 @@ export function weightFields(kind, weights, showsAll, scenarios) {
     const limits = name === "problems"
       ? { max: 100, required: true }
       : name === "total"
-      ? { min: 0.01, placeholder: t("sum of the weights"), required: !hasLesson }
-      : { placeholder: t("as in the lesson") };
-    return field(WEIGHT_LABELS[name], state, name, { type: "number", ...limits });
+      ? { min: 0.01, placeholder: t("sum of the weights"), required: !hasLesson && kind !== "puzzle" }
+      : { placeholder: kind === "puzzle" ? t("as in the puzzle") : t("as in the lesson") };
+    const label = kind === "puzzle" && name === "goals" ? t("Weight of the goal") : WEIGHT_LABELS[name];
+    return field(label, state, name, { type: "number", ...limits });
   }
   const values = () => ({
     ...Object.fromEntries(names.map((name) => [name, numberIn(state[name])])),

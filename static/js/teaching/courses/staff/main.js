@@ -22,6 +22,7 @@ import { assignmentsView } from "./assignments.js";
 import { changesView } from "./changes.js";
 import { gradebookView } from "./gradebook.js";
 import { platformNotices } from "./platform_notices.js";
+import { markingView } from "./marking.js";
 import { materialView } from "./material.js";
 import { requestStrips } from "./requests.js";
 import { rosterView } from "./roster.js";
@@ -46,6 +47,7 @@ const VIEW_LABELS = {
 /** @type {Record<string, View>} */
 const VIEWS = {
   assignments: (context) => (context.args.length > 0 ? assignmentView : assignmentsView)(context),
+  marking: markingView,
   material: materialView,
   gradebook: gradebookView,
   understanding: understandingView,
@@ -57,7 +59,7 @@ const VIEWS = {
 
 /** @param {Course} course */
 const viewsOf = ({ is_implicit }) =>
-  Object.keys(VIEWS).filter((name) => !is_implicit || !["material", "settings"].includes(name));
+  Object.keys(VIEW_LABELS).filter((name) => !is_implicit || !["material", "settings"].includes(name));
 
 const header = mount(html`<div></div>`);
 const content = mount(html`<div class="course-view"></div>`);
@@ -113,8 +115,9 @@ async function refresh() {
     const course = /** @type {Course} */ (await api("GET"));
     if (own !== generation) return;
     setTimeZone(course.time_zone);
-    draw(courseHeader(course, name), header);
-    document.title = `${VIEW_LABELS[name]} | ${course.title} | Orbital Raft`;
+    const tab = name === "marking" ? "assignments" : name;
+    draw(courseHeader(course, tab), header);
+    document.title = `${VIEW_LABELS[tab]} | ${course.title} | Orbital Raft`;
     /** @type {Context} */
     const context = {
       course,

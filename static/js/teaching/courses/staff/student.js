@@ -13,7 +13,7 @@ import { dateIn, inAWeek, shownDate, typedDate } from "../../../words/dates.js";
 import { html, repeat } from "../../../page/html.js";
 import { shownPoints } from "../../../words/numbers.js";
 import { list } from "../../../words/punctuation.js";
-import { t } from "../../../words/translate.js";
+import { t, tc } from "../../../words/translate.js";
 import { hint, muted, warning } from "../../shared/templates.js";
 import { gradeCard } from "../grade_card.js";
 import { api, reporting, say, showPath } from "../page.js";
@@ -165,7 +165,7 @@ function totals({ grades, total, possible, shown_total, shown_possible }) {
  */
 function card(context, student, grade) {
   const { refresh, args } = context;
-  const { id, title, due, closes } = grade.assignment;
+  const { id, kind, title, due, closes } = grade.assignment;
   const path = `/assignments/${id}/students/${student.id}`;
   const onDone = () => refresh().then(() => say(t("Saved.")));
   /** @type {Saving["put"]} */
@@ -184,6 +184,8 @@ function card(context, student, grade) {
       reporting(async () => await sendWithPreview("DELETE", `${path}/excuse`) && onDone()),
     )
     : html`
+      ${kind === "puzzle" && grade.submitted_at !== null &&
+        linkButton(tc("marking", "Mark"), `#marking/${id}/${student.id}`, { subject: title })}
       ${(due ?? closes) !== null && action(t("Extend"), () => extend(grade, { put, onDone }))}
       ${action(t("Correct or comment"), () => correct(grade, { put, onDone }))}
       ${action(t("Excuse"), () => excuse(context, student, [grade]))}

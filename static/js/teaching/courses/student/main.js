@@ -53,7 +53,10 @@ function entryButton(grade, path) {
 function card(item) {
   if (!("assignment" in item)) return html`<li class="grade-card">${rowTitle(item.title, dateFacts(item))}</li>`;
   const path = `/me/assignments/${item.assignment.id}`;
-  return gradeCard(item, path, entryButton(item, path));
+  const { kind, title } = item.assignment;
+  const download = kind === "puzzle" && item.submitted_at !== null &&
+    linkButton(t("Download my work"), at(`/api${coursePath}${path}/puzzle/archive`), { subject: title, download: "" });
+  return gradeCard(item, path, html`${download}${entryButton(item, path)}`);
 }
 
 /**

@@ -26,6 +26,7 @@ from app.learning.explain.rulebook import BOXES, generic_question
 from app.learning.lessons import load
 from raft_core.explain import Choice, Judgement, Sentence
 from raft_core.phrase import Texts
+from raft_core.practice.puzzles.ready import list_texts
 from raft_core.rules import RAFT, Rules
 from raft_core.variant import VARIANTS
 from raft_core.variant.choices import CHOICES
@@ -45,7 +46,7 @@ _CALLS: Final = Query(
 
 def english() -> dict[str, str]:
     """Return the server's English texts by key."""
-    return {text.key: text.english for text in Texts.all()} | rule_texts()
+    return {text.key: text.english for text in Texts.all()} | rule_texts() | dict(list_texts())
 
 
 def rule_texts() -> dict[str, str]:

@@ -198,6 +198,8 @@ ROUTES = {
     f"POST {K}/members/{{}}/ticket": (STAFF,),
     f"POST {K}/members/{{}}/hand": (STAFF, {"up": False}),
     f"POST {K}/members/{{}}/role": (OWNERS, {"role": "learner"}),
+    f"POST {K}/puzzle": (STAFF, {"ready": "none"}),
+    f"POST {K}/members/{{}}/show": (STAFF,),
     f"GET {K}/problems": (STAFF,),
     f"POST {K}/problems": (STAFF, {"type": "none", "level": 1}),
     f"POST {K}/problems/{{}}/dismiss": (STAFF,),

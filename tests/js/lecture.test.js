@@ -89,6 +89,8 @@ const course = () => ({
     exploring: 0,
     ended: false,
     hands: 0,
+    started: 0,
+    solved: 0,
     asks: null,
     rounds: ["Longer is not newer"],
     closing: null,
@@ -99,6 +101,7 @@ const course = () => ({
     scenario: "s",
     title: "Longer is not newer",
     steps: 3,
+    is_puzzle: false,
     goals: [{ id: "g", title: "A voter refuses its log", step: 0, required: true }],
     questions: [{ id: "p", prompt: "", step: 0, kind: "predict", options: [] }, {
       id: "q",

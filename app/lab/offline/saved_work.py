@@ -34,7 +34,7 @@ BROWSER_ID: Final = "^[0-9a-z]{0,64}$"
 
 
 @dataclass(slots=True, frozen=True)
-class PuzzleWork:
+class SavedPuzzleWork:
     """What the page says about a student's run of a puzzle."""
 
     title: str
@@ -92,7 +92,7 @@ def save_work(
     return SavedWork(lesson=lesson.id, title=lesson.title, scenarios=scenarios, page=page)
 
 
-def save_puzzle_work(work: PuzzleWork, trace: str, browser: str, key: bytes | None, words: Words) -> str:
+def save_puzzle_work(work: SavedPuzzleWork, trace: str, browser: str, key: bytes | None, words: Words) -> str:
     """Return the file with the trace of a student's puzzle."""
     name = work.terms.student
     recording = pack_work(name, browser, [trace], (), key)

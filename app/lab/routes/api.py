@@ -28,7 +28,7 @@ from app.lab.live.room import Room
 from app.lab.live.shown_run import ShownRun, find_shown_run
 from app.lab.live.turns import wait_for_turn
 from app.lab.offline.rooms import RoomPages
-from app.lab.offline.saved_work import BROWSER_ID, PuzzleWork, save_puzzle_work
+from app.lab.offline.saved_work import BROWSER_ID, SavedPuzzleWork, save_puzzle_work
 from app.lab.routes.bodies import parse_body
 from app.learning.explain.rulebook import rulebook
 from app.learning.explain.sheet import demonstration_document, sheet_document
@@ -192,7 +192,7 @@ def downloads_router(context: LabContext) -> APIRouter:
         if (terms := room.puzzle.terms) is None:
             raise RequestError(PUZZLE, PuzzleRefusals.no_puzzle(), where="room", status=409)
         branch, notebook, signer = best_branch(room), room.session.notebook, context.signer
-        work = PuzzleWork(notebook.title, terms, is_solved(room), notebook.on(branch))
+        work = SavedPuzzleWork(notebook.title, terms, is_solved(room), notebook.on(branch))
         text = await _signed_trace_of(context, room, branch, Extras())
         page = save_puzzle_work(
             work, text, browser, signer.key if signer.signs_traces else None, context.words(request)

@@ -85,7 +85,7 @@ def puzzles_router(context: LabContext) -> APIRouter:
         words = context.words(request)
         puzzles = [
             ReadyPuzzle(title=words(GOALS[name].title), meaning=words(GOALS[name].meaning), text=text)
-            for name, text in ready_puzzles().items()
+            for name, text in ready_puzzles(words).items()
         ]
         return JSONResponse(puzzles, headers={"Cache-Control": "no-cache", "Vary": "Accept-Language, Cookie"})
 

@@ -74,6 +74,7 @@ class PuzzleOptions(CourseRequest):
     """A `ready` puzzle by its goal's name, or the text of an author's file. They are stored as an `AssignedPuzzle`."""
 
     ready: Line | None = None
+    language: str = Field("", max_length=20, description="of a ready puzzle's texts")
     puzzle: str = Field("", max_length=MAX_PUZZLE)
     name: str = ""
     task: str = ""

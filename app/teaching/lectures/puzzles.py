@@ -38,13 +38,13 @@ def list_ready() -> list[Document]:
     return [{"name": name, "title": GOALS[name].title, "summary": GOALS[name].task} for name in ready_puzzles()]
 
 
-def make_handout(text: str, ready: str) -> str:
+def make_handout(text: str, ready: str, words: Words) -> str:
     """Return a puzzle's file, or else a ready puzzle, without the solution. Raises RequestError. Use a worker."""
     if not text and ready not in ready_puzzles():
         legal = list(ready_puzzles())
         raise RequestError("unknown_puzzle", LecturePuzzleTexts.unknown(), where="ready", legal=legal, status=404)
     with refusing_puzzle():
-        return read_puzzle(text or ready_puzzles()[ready]).handout
+        return read_puzzle(text or ready_puzzles(words)[ready]).handout
 
 
 async def open_variation(source: Room, handout: str, member: Member, words: Words) -> Room:

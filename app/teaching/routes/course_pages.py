@@ -55,7 +55,7 @@ def _assignment_choices(context: Context, words: Words) -> dict[str, Any]:
     return {
         "lessons": [offered_lesson(lesson, context.catalogue) for lesson in lessons if lesson.scenarios],
         "types": translate(syllabus_document(), words)["types"],
-        "puzzles": list_ready(),
+        "puzzles": list_ready(words),
         "stages": [stage.name for stage in STAGES],
         "weights": {
             "lecture": {**LECTURE_WEIGHTS, "total": 10},

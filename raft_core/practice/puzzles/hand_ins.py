@@ -35,7 +35,8 @@ class HandInTexts(Texts):
     """The reasons for the verdict on a puzzle."""
 
     solved = Text("The run reaches the goal at event {position}, after {moves:move|moves}.")
-    near_miss = Text("Your run ends before the goal is reached. {missing}")
+    not_reached = Text("The run ends before the goal is reached.")
+    near_miss = Text("The run ends before the goal is reached. {missing}")
     other_student = Text("This run has the servers of another student's variation.")
     edited_start = Text("This run doesn't begin with the puzzle's start.")
     edited = Text("This trace was edited. At event {position}, it differs from its replay: {reason}.")
@@ -98,7 +99,7 @@ def describe_play(play: Play) -> tuple[PuzzleVerdict, str]:
         return "solved", HandInTexts.solved(position=play.solved_at, moves=len(play.moves))
     if play.is_too_long:
         return "too_long", HandInTexts.too_long(f"{MAX_STEPS:,}")
-    return "not_reached", HandInTexts.near_miss(play.missing) if play.missing else PuzzleTexts.not_reached()
+    return "not_reached", HandInTexts.near_miss(play.missing) if play.missing else HandInTexts.not_reached()
 
 
 @lru_cache(maxsize=256)

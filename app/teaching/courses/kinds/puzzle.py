@@ -56,7 +56,7 @@ class PuzzleKind(Kind):
         options = read_options(assignment, PuzzleOptions)
         check_weights(assignment.weights, WEIGHTS)
         if options.ready is not None:
-            assignment.options = dict(await asyncio.to_thread(read_ready, options.ready))
+            assignment.options = dict(await asyncio.to_thread(read_ready, options.ready, options.language))
         elif previous is not None and options.puzzle == previous.options["puzzle"]:
             assignment.options = previous.options
         else:

@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from functools import cache
+from functools import cache, lru_cache
 
 from app.common.errors import RequestError, as_sentence
+from app.common.languages import ENGLISH, Words, load_languages
 from app.common.wire.course.puzzle_homework import AssignedPuzzle, ReadyPuzzle
 from app.teaching.courses.options import MAX_HANDOUT
 from app.teaching.courses.texts import CourseErrors
@@ -33,10 +34,10 @@ def read_assigned(text: str) -> AssignedPuzzle:
     }
 
 
-@cache
-def read_ready(name: str) -> AssignedPuzzle:
+@lru_cache(maxsize=64)
+def read_ready(name: str, language: str = "") -> AssignedPuzzle:
     """Return the ready puzzle for a goal. Raises RequestError if there is none."""
-    ready = ready_puzzles()
+    ready = ready_puzzles(load_languages().words(language))
     if name not in ready:
         says = CourseErrors.bad_option("ready")
         raise RequestError("bad_option", says, where="options.ready", legal=list(ready), status=422)
@@ -44,9 +45,9 @@ def read_ready(name: str) -> AssignedPuzzle:
 
 
 @cache
-def list_ready() -> list[ReadyPuzzle]:
+def list_ready(words: Words = ENGLISH) -> list[ReadyPuzzle]:
     """Return the texts of the ready puzzles, without playing them."""
-    scripts = {goal: read_script(text) for goal, text in ready_puzzles().items()}
+    scripts = {goal: read_script(text) for goal, text in ready_puzzles(words).items()}
     return [
         {"goal": goal, "name": script.title, "task": each.action.terms.task, "explain": each.action.terms.explain}
         for goal, script in scripts.items()

@@ -33,7 +33,7 @@ def puzzles_router(context: Context, lectures: LectureRegistry) -> APIRouter:
         """Move the class to a puzzle. The presenter's room has a variation too, without the solution."""
         auth.session(request, identity, *PRESENTING)
         body = await auth.body(request, PosePuzzleRequest)
-        handout = await context.workers.submit(puzzles.make_handout, body.script, body.ready)
+        handout = await context.workers.submit(puzzles.make_handout, body.script, body.ready, context.words(request))
         session, member = auth.member(request, identity, *PRESENTING)
         room = await room_from_script(context, request, handout, member.pseudonym)
         await actions.move(session, room, handout)

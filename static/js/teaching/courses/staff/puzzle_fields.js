@@ -81,7 +81,9 @@ export function puzzleOptions(saved, ready) {
       ];
     },
     values() {
-      if (state.choice !== CURRENT && state.choice !== FILE) return { ready: state.choice };
+      if (state.choice !== CURRENT && state.choice !== FILE) {
+        return { ready: state.choice, language: document.documentElement.lang };
+      }
       const puzzle = own()?.puzzle;
       if (!puzzle) throw new FieldError(fieldId(state, "file"), status || t("Choose the puzzle's file."));
       return { puzzle };

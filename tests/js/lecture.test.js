@@ -164,6 +164,7 @@ const WAYS = {
   thaw: () => {},
   dashboard: () => {},
   review: () => {},
+  showRun: () => {},
 };
 
 Deno.test("changes replace old values and keep the identity of unchanged ones", () => {

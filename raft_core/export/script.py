@@ -39,7 +39,7 @@ def script_parts(
     for record in records:
         yield f"{_advance(steps, notes, position, time_us, record.position - 1, record.time_us)}{record.directive}\n"
         position, time_us = record.position, record.time_us
-        end = last if record.count is None else record.position - 1 + record.count
+        end = last if record.count is None else min(last, record.position - 1 + record.count)
         while record.intervention is None and position < end and steps[position].is_settling:
             position += 1
         if position:

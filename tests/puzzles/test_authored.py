@@ -14,6 +14,7 @@ from raft_core.practice.puzzles.goals import PuzzleError
 from raft_core.practice.puzzles.hand_ins import judge_hand_in, same_student
 from raft_core.practice.puzzles.making import make_puzzle, offer, suggest_start
 from raft_core.practice.puzzles.ready import ready_puzzles
+from raft_core.practice.puzzles.variations import FEWEST_TRIES
 from raft_core.script import ScriptError, parse
 from raft_core.script.format import format_script
 from raft_core.script.forms import FORMS
@@ -192,11 +193,13 @@ def test_long_runs_that_differ_only_in_names_share_a_fingerprint():
         (f'{LED}; {SOLUTION}\npuzzle "Try." goal=two_leaders\ncrash S5', "already reached"),
         (f'{LED}; isolate S1; timeout S2\npuzzle "Try." goal=two_leaders\ncrash S5; settle', "by waiting"),
         (f'{LED}\npuzzle "Try." goal=two_leaders\nisolate S2; force S2; timeout S2', "force a new cluster"),
-        (f'{LED}\npuzzle "Try." goal=two_leaders moves=timeout\n{SOLUTION}', "Allow students to isolate a server"),
+        (f'{LED}\npuzzle "Try." goal=two_leaders moves=timeout\n{SOLUTION}', "Allow students to cut a server off"),
         (f'{LED}\npuzzle "Try." goal=two_leaders\n{SOLUTION}; expect leaders = 3', "Line 4"),
         (f'{LED}\npuzzle "Try." goal=two_leaders student="Ada"\n{SOLUTION}', "one student's variation"),
         ('cluster S1 S2 S3\npuzzle "Try." goal=two_leaders\nrun 80000s', f"within {MAX_EVENTS:,} events"),
         (f'{LED}\npuzzle "Try." goal=two_leader', "two_leaders"),
+        (f'{LED}; isolate S1; set timers=auto\npuzzle "Try." goal=two_leaders\ntimeout S2; run 1s', "by waiting"),
+        (f'{LED}\npuzzle "Try." goal="refused.already_up"\ncrash S2; restart S1', "isn't part of the run"),
     ],
 )
 def test_a_puzzle_that_cannot_be_set_is_refused_with_the_reason(script, says):
@@ -258,3 +261,12 @@ def test_the_command_checks_a_solution(tmp_path, capsys, solution, code):
     assert ("puzzle failed: The solution doesn't reach" if code else "in 3 variations.") in capsys.readouterr().out
     assert main(["run", str(file), "--json"]) == code
     assert json.loads(capsys.readouterr().out)["puzzle"]["passed"] is (not code)
+
+
+def test_a_goal_within_a_partial_settle_is_proved():
+    assert len(two_leaders("isolate S1; timeout S2; settle 9").terms.variations) == 12
+
+
+def test_listed_variations_are_proved_within_the_budget():
+    script = 'cluster S1 S2 S3\npuzzle "Try." goal="events > 1500 and cuts = 1" variations=1..200\ncut S1-S2; step 1500'
+    assert read_puzzle(script).terms.variations == tuple(range(1, FEWEST_TRIES + 1))

@@ -58,6 +58,7 @@ NEAR_MISSES = [
     ("write_without_ok", LED, "client c1 put x 1 to=S1; crash S1; run 1s; timeout S2; run 3s", "still waiting"),
     ("write_without_ok", LED, "client c1 cas x 7 8 to=S1; crash S1; run 1s; timeout S2; run 6s", "changed nothing"),
     ("needless_step_down", LED, "isolate S1; timeout S2; settle; heal; heartbeat S2; settle", "had lost contact"),
+    ("needless_step_down", LED, "set loss=100%; set loss=0%; timeout S2; settle", "had lost contact"),
     ("needless_step_down", LED, "transfer S2; settle", "it was asked to"),
     ("needless_step_down", LED, "remove S1; settle", "it was asked to"),
     ("needless_step_down", LED, "crash S1; timeout S2; settle", "it crashed"),
@@ -113,7 +114,7 @@ def test_a_condition_names_the_parts_that_are_missing():
     assert play(LED, goal, "timeout S2; settle; timeout S3; settle; timeout S2; settle").is_solved
 
 
-@pytest.mark.parametrize("goal", ["stalled", "leaders = 1 and outcomes > 1"])
+@pytest.mark.parametrize("goal", ["stalled", "linearizable = no", "leaders = 1 and outcomes > 1"])
 def test_a_condition_that_needs_a_simulation_is_refused(goal):
     with pytest.raises(PuzzleError, match="too costly"):
         read_puzzle(f'{LED}\npuzzle "Try." goal="{goal}"\ncrash S1')

@@ -18,8 +18,8 @@ class GoalTexts(Texts):
     split_vote = Text("A split vote")
     split_vote_task = Text("Cause a split vote.")
     split_vote_meaning = Text(
-        "Several candidates stand in one term, every running voter has voted in it, and nobody has a majority, "
-        "although a majority is running."
+        "Several candidates stand in one term, and nobody has a majority. All voters that are running and have a "
+        "working disk have voted in it, and they are a majority."
     )
     shorter_leader = Text("A leader with a shorter log than a voter's")
     shorter_leader_task = Text("Elect a leader with the vote of a server whose log is longer than its own.")
@@ -56,7 +56,7 @@ class GoalTexts(Texts):
     )
     stale_read = Text("A stale read")
     stale_read_task = Text("Make a client read a value that is out of date.")
-    stale_read_meaning = Text("A read returns an outdated value, so that the clients' history isn't linearizable.")
+    stale_read_meaning = Text("A read returns an outdated value, which a single server couldn't have returned.")
 
 
 @dataclass(slots=True, frozen=True)

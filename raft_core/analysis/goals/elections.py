@@ -1,9 +1,10 @@
 """The goals about elections and leaders."""
 
 from collections import defaultdict
+from typing import Final
 
 from raft_core import event as happened
-from raft_core.analysis.facts.reach import count, counted_voters, leaders_of, reaches_quorum, working_servers
+from raft_core.analysis.facts.reach import count, counted_voters, leaders_of, reach_of, working_servers
 from raft_core.analysis.facts.removal import removed_servers
 from raft_core.analysis.goals.watch import GoalWatch, events_of
 from raft_core.check import Checks
@@ -13,6 +14,9 @@ from raft_core.phrase import Text, Texts
 from raft_core.role import Candidate
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
+from raft_core.units import parse_percent
+
+TOTAL_LOSS: Final = parse_percent("100%")
 
 
 class ElectionMisses(Texts):
@@ -130,6 +134,20 @@ def _find_deposed(step: Step | None) -> tuple[ServerId, bool]:
     return NOBODY, False
 
 
+def _has_contact(world: World, leader: ServerId) -> bool:
+    """Return whether a leader works, and reaches a quorum over links that are neither cut nor lose every message."""
+
+    def is_dead(source: ServerId, target: ServerId) -> bool:
+        link = world.network.link(source, target)
+        return (
+            source != target
+            and (link.effective_settings(world.settings)[1] if link else world.settings.loss) >= TOTAL_LOSS
+        )
+
+    reached = [each for each in reach_of(world, leader) if not (is_dead(leader, each) or is_dead(each, leader))]
+    return leader in reached and count(world, world.server(leader).node, reached).is_reached
+
+
 class NeedlessStepDown(GoalWatch):
     """The judge of `needless_step_down`."""
 
@@ -148,7 +166,7 @@ class NeedlessStepDown(GoalWatch):
         for leader in self._excuses:
             if leader in transferring:
                 self._excuses[leader] = ElectionMisses.asked_to
-            elif not reaches_quorum(world, world.server(leader)):
+            elif not _has_contact(world, leader):
                 self._excuses[leader] = ElectionMisses.own_fault
         if deposed == NOBODY or step is None:
             return False

@@ -11,7 +11,7 @@ from raft_core.phrase import Text, Texts, listed
 from raft_core.practice.puzzles.goals import PuzzleError, rules_of
 from raft_core.practice.puzzles.puzzle import MAX_STEPS, Referee
 from raft_core.practice.puzzles.variations import AuthorsRun, choose_variation, rename
-from raft_core.script import RunFor, Script, ScriptError, Settle, format_scenario, parse
+from raft_core.script import Script, ScriptError, Settle, StepOn, format_scenario, parse
 from raft_core.script.directive import Action
 from raft_core.script.format import format_title
 from raft_core.script.notes import Annotation
@@ -161,9 +161,8 @@ def prove(session: Session) -> AuthoredPuzzle:
     if not terms.moves:
         terms = replace(terms, moves=list_moves(session, notebook.puzzle_start, solved_at))
     run = _split(_export(session, replace(notebook, puzzle=terms), solved_at))
-    # Messages that are in flight at the start arrive, however soon the author has acted.
-    waits = (RunFor(branch.steps[solved_at - 1].time_us - run.start_world.time_us), Settle())
-    if replace(run, solution=waits).play(terms, 0)[0].is_solved:
+    waits: list[tuple[Action, ...]] = [(StepOn(MAX_STEPS), Settle()), (Settle(), StepOn(MAX_STEPS))]
+    if any(replace(run, solution=each).play(terms, 0)[0].is_solved for each in waits):
         raise PuzzleError(AuthorTexts.solves_itself())
     if not (variations := run.find_variations(terms, terms.variations) or run.find_variations(terms)):
         raise PuzzleError(AuthorTexts.no_variation())

@@ -16,15 +16,16 @@ from raft_core.script.predicate.tree import And
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
 
-COSTLY_NAMES: Final = frozenset({*TRIALS, "outcomes", "decided", "deciding"})
-"""The names whose value takes a simulation of its own, which a referee can't afford after every step."""
+COSTLY_NAMES: Final = frozenset({*TRIALS, "outcomes", "decided", "deciding", "linearizable"})
+"""The names whose value takes a simulation or a search, which a referee can't afford after every step."""
 
 
 class ConditionTexts(Texts):
     """The texts about a goal that is a condition."""
 
     missing = Text("Part of the goal holds, but not {parts}.")
-    too_costly = Text("The goal is too costly to judge, because {name} needs a simulation after every event.")
+    too_costly = Text("The goal is too costly to judge, because {name} needs a search after every event.")
+    about_refusals = Text("A goal can't use {name}, because a refused move isn't part of the run.")
 
 
 class PuzzleError(ValueError):
@@ -60,6 +61,8 @@ def rules_of(terms: PuzzleTerms) -> Puzzle:
         for name in predicate.names:
             if name.text in COSTLY_NAMES:
                 raise PuzzleError(ConditionTexts.too_costly(name.text))
+            if name.field == "refused":
+                raise PuzzleError(ConditionTexts.about_refusals(name.text))
         watch = partial(_ConditionWatch, predicate)
     return Puzzle("", terms.task, terms.moves, watch=watch, counts_moves=False)
 

@@ -25,7 +25,7 @@ from raft_core.sim.world import World
 MOST_VARIATIONS: Final = 200
 BUDGET: Final = 20_000
 """The number of steps after which the search for variations ends, once it has tried `FEWEST_TRIES`."""
-FEWEST_TRIES: Final = 24
+FEWEST_TRIES: Final = 16
 _SERVERS: Final = re.compile(r"(?<![A-Za-z0-9_])S[1-9](?:,S[1-9])*(?![A-Za-z0-9_])")
 
 
@@ -91,7 +91,7 @@ class AuthorsRun:
             play, steps = self.play(terms, renaming)
             found += [renaming] if play.is_solved else []
             spent += steps
-            if not candidates and (len(found) == MOST_VARIATIONS or (spent > BUDGET and tries >= FEWEST_TRIES)):
+            if len(found) == MOST_VARIATIONS or (spent > BUDGET and tries >= FEWEST_TRIES):
                 break
         return tuple(found)
 

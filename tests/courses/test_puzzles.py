@@ -244,3 +244,15 @@ def test_explanations_comments_and_rooms_are_erased(term, deleted):
     if deleted != "assignment":
         assert b"Private" not in stored_bytes(term)
         assert ada.id.encode() not in stored_bytes(term)
+
+
+def test_solving_without_notes_keeps_the_marked_explanation_of_a_near_miss(term):
+    puzzle, ada = assign(term, due=in_days(1), weights={"goals": 2, "explanation": 8}), term.join(ADA)
+    attempt = Attempt.start(term, ada, puzzle).play("cut S4-S5", 'note "My explanation."')
+    attempt.hand_in()
+    mark(term.owner, term.grade_path(puzzle, ada), 8)
+    attempt.enter(anew=True).solve()
+    move_clock(term, 1.01)
+    assert [each["points"] for each in term.grade(ada, puzzle)["reasons"]] == [2, 8]
+    sheet = term.owner.ask("GET", f"{term.grade_path(puzzle, ada)}/mark")
+    assert (sheet["goal_points"], [each["says"] for each in sheet["notes"]]) == (2, ["My explanation."])

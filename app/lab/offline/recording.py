@@ -26,7 +26,7 @@ from raft_core.sim.scenario import Scenario as Setup
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import MAIN, Recorded
 from raft_core.sim.world import World
-from raft_core.trace.read import Trace
+from raft_core.trace.read import MAX_NUMBER, Trace
 from raft_core.trace.record import Declined
 from raft_core.trace.verify import verify
 
@@ -146,14 +146,16 @@ def _with_titles(frame: Goals, scenario: Scenario) -> Goals:
     return frame.model_copy(update={"goals": goals})
 
 
-def recording_of_trace(trace: Trace, title: str, lesson: tuple[Lesson, Scenario] | None) -> Recording:
-    """Verify a trace by replaying it, and return its recording up to the first difference."""
+def recording_of_trace(
+    trace: Trace, title: str, lesson: tuple[Lesson, Scenario] | None, until: int = MAX_NUMBER
+) -> Recording:
+    """Verify a trace by replaying it, and return its recording up to the first difference or the position `until`."""
     learner = _Learner(trace, lesson[1]) if lesson is not None else None
     time_us = 0
 
     def observe(world: World, checks: Checks, step: Step | None) -> None:
         nonlocal time_us
-        time_us = world.time_us
+        time_us = world.time_us if world.position <= until else time_us
         if learner is not None:
             learner.observe(world, checks, step)
 
@@ -165,8 +167,8 @@ def recording_of_trace(trace: Trace, title: str, lesson: tuple[Lesson, Scenario]
     difference: Difference | None = None
     if verification.position is not None:
         difference = Difference(verification.position, verification.says)
-    last = verification.steps
-    now_us = trace.end["time_us"] if difference is None else time_us
+    last = min(verification.steps, until)
+    now_us = trace.end["time_us"] if difference is None and last == verification.steps else time_us
     return Recording(
         trace.scenario,
         [BranchRecording(MAIN, MAIN, None, 0, trace.records, last, now_us)],

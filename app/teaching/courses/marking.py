@@ -42,24 +42,22 @@ async def marking_sheet(
     courses: Courses, course: Course, assignment: Assignment, student: Student, language: str
 ) -> HandInSheet:
     """Replay the hand-in that counts, and return it with its mark."""
-    rooms, counted = (
-        courses.puzzle.rooms(course, assignment),
-        courses.puzzle.work(course, assignment, student.id).counted,
-    )
-    if counted is None:
+    rooms, work = courses.puzzle.rooms(course, assignment), courses.puzzle.work(course, assignment, student.id)
+    if (counted := work.counted) is None:
         raise RequestError("no_work", CourseErrors.no_puzzle_work(), where="student", status=404)
     job = assignment.options["puzzle"], counted.variation, rooms.traces(student.id)[counted.id], language
     terms, result, recording = await courses.services.workers.submit(_replay, *job)
     points, mark = PuzzlePoints.of(assignment), courses.puzzle.mark(course, assignment, student.id)
+    is_solved_elsewhere = work.first_solved is not None and not counted.is_solved
     name, groups = course.label(student), courses.gradebook(course).same_runs(assignment)
     return {
         "hand_in": counted.id,
         "is_outdated": courses.puzzle.marking(course, assignment, student.id) == "again",
         "task": terms.task,
         "prompt": terms.explain,
-        "is_solved": result.is_solved,
-        "says": result.says,
-        "goal_points": number(points.goal * result.is_solved),
+        "is_solved": result.is_solved or is_solved_elsewhere,
+        "says": CourseErrors.solved_elsewhere() if is_solved_elsewhere else result.says,
+        "goal_points": number(points.goal * (result.is_solved or is_solved_elsewhere)),
         "goal_maximum": number(points.goal),
         "solved_at": result.solved_at,
         "notes": notes_for_marking(result.notes),
@@ -73,7 +71,8 @@ async def marking_sheet(
 
 def _replay(handout: str, variation: str, text: str, language: str) -> tuple[PuzzleTerms, PuzzleResult, str]:
     puzzle, trace = read_puzzle(handout), read_trace(text)
-    return puzzle.terms_for(variation), judge_hand_in(puzzle, variation, trace), recording_for_marking(trace, language)
+    result = judge_hand_in(puzzle, variation, trace)
+    return puzzle.terms_for(variation), result, recording_for_marking(trace, result.solved_at, language)
 
 
 async def save_mark(

@@ -64,6 +64,7 @@ class CourseErrors(Texts):
     lecture_not_started = Text("This lecture hasn't started yet.")
     wrong_kind = Text("This kind of assignment doesn't accept this file.")
     not_a_puzzle = Text("This assignment isn't a puzzle.")
+    solved_elsewhere = Text("Another run of this student reaches the goal. This one doesn't, but it has the notes.")
     no_puzzle_work = Text("There is no such work on this puzzle. It may have been deleted.")
     no_puzzle_points = Text("The goal or the explanation must be worth some points.")
     puzzle_too_long = Text("This puzzle's start is too long for an assignment. Let students start earlier.")

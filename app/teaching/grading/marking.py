@@ -16,9 +16,12 @@ from app.lab.offline.recording import recording_of_trace
 from app.lab.offline.render import tell
 from app.learning.judging.results import text_of_note
 from raft_core.notes import PlacedNote
+from raft_core.practice.puzzles.hand_ins import MAX_TRACE_STEPS
+from raft_core.practice.puzzles.puzzle import MAX_STEPS
 from raft_core.trace.read import Trace
 
 MAX_SHOWN_EVENTS: Final = 20_000
+EVENTS_AFTER: Final = 200
 
 
 class MarkRequest(BaseModel):
@@ -30,11 +33,13 @@ class MarkRequest(BaseModel):
     comment: str = Field(max_length=MAX_COMMENT)
 
 
-def recording_for_marking(trace: Trace, language: str) -> str:
-    """Return a sheet's `recording`, or "" if the run is too long. This replays the trace, so call it in a worker."""
-    if trace.end["position"] > MAX_SHOWN_EVENTS:
+def recording_for_marking(trace: Trace, solved_at: int | None, language: str) -> str:
+    """Return a sheet's `recording`, which ends soon after the goal and the notes. Call this in a worker."""
+    if trace.end["position"] > MAX_TRACE_STEPS:
         return ""
-    recording = replace(recording_of_trace(trace, "", None), words=load_languages().words(language))
+    moments = [solved_at or trace.notebook.puzzle_start + MAX_STEPS, *(each.position for each in trace.notebook.notes)]
+    until = min(max(moments) + EVENTS_AFTER, MAX_SHOWN_EVENTS)
+    recording = replace(recording_of_trace(trace, "", None, until), words=load_languages().words(language))
     return b"\n".join(recording_lines(tell(recording), PageOrigin("", trace.header.created, 0), ())).decode()
 
 

@@ -123,13 +123,14 @@ class PuzzleKind(Kind):
 
     def own_document(self, course: Course, assignment: Assignment, student: str) -> OwnPuzzle:
         """Return what the lab shows a student around their puzzle. Raises RequestError for another kind."""
-        counted = self.rooms(course, assignment).work.get(student, PuzzleWork()).counted
+        work = self.rooms(course, assignment).work.get(student, PuzzleWork())
+        counted = work.counted
         return {
             **assignment.dates_for(student, self.services.clock()),
             "possible": number(PuzzlePoints.of(assignment).total),
             "time_zone": course.time_zone,
-            "handed_in": counted.at if counted is not None else None,
-            "is_solved": counted is not None and counted.is_solved,
+            "handed_in": work.hand_ins[-1].at if work.hand_ins else None,
+            "is_solved": work.first_solved is not None,
             "lacks_explanation": bool(assignment.options["explain"]) and not (counted and counted.has_notes),
             "marking": self.marking(course, assignment, student),
             "mark": self.mark(course, assignment, student),

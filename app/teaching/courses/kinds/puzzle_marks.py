@@ -79,6 +79,7 @@ def puzzle_marks(
     if points.explanation:
         at, earned = _best_explanation(assignment, student, work, counted) if state == "marked" else (counted.at, 0)
         parts.append((at, _reason("Explanation", earned, points.explanation, EXPLANATION_STATES[state])))
+    fingerprint = (latest if latest.is_solved else result).fingerprint
     is_waiting = state in ("waiting", "again")
     return Marks(
         sum(reason["points"] * lateness.kept(at) for at, reason in parts),
@@ -86,7 +87,7 @@ def puzzle_marks(
         counted.at,
         max(lateness.days_late(at) for at, _ in (parts if state is not None else parts[:1])),
         reasons=[reason for _, reason in parts],
-        timed_runs=[latest.fingerprint] if latest.is_solved and latest.fingerprint else [],
+        timed_runs=[fingerprint] if fingerprint else [],
         is_untested=is_waiting,
     )
 

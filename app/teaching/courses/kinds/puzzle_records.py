@@ -86,8 +86,15 @@ class PuzzleWork:
 
     @property
     def counted(self) -> PuzzleHandedIn | None:
-        """The hand-in whose explanation counts: the last one that is solved, or else the last one."""
-        return max(reversed(self.hand_ins), key=lambda each: each.is_solved, default=None)
+        """The hand-in whose explanation counts: the last of those with notes, preferring one that is solved."""
+        return max(reversed(self.hand_ins), key=lambda each: (each.has_notes, each.is_solved), default=None)
+
+    def gains_from(self, new: PuzzleHandedIn) -> bool:
+        """Return whether a run is the first to reach the goal, or would replace the one that counts."""
+        counted = self.counted
+        if counted is None or (new.is_solved and self.first_solved is None):
+            return True
+        return new.id != counted.id and (new.has_notes, new.is_solved) >= (counted.has_notes, counted.is_solved)
 
     @property
     def first_solved(self) -> PuzzleHandedIn | None:

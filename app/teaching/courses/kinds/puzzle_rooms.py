@@ -234,7 +234,7 @@ class PuzzleRooms:
             new, text = recorded or (None, "")
             if only_solved and (new is None or not new.is_solved):
                 return
-            if new is None or _adds_nothing(new, work.counted):
+            if new is None or not work.gains_from(new):
                 if work.unsubmitted_since is not None:
                     await self._write(student, NothingHandedIn())
             else:
@@ -340,13 +340,6 @@ class PuzzleRooms:
 
     def _stream(self, student: str, prefix: str = PUZZLE_STREAM.prefix) -> str:
         return f"{prefix}{self._course.id}:{self._assignment.id}:{student}"
-
-
-def _adds_nothing(new: PuzzleHandedIn, counted: PuzzleHandedIn | None) -> bool:
-    """Return whether a run is the one that counts, or must not replace it because it lacks the goal or the notes."""
-    if counted is None:
-        return False
-    return new.id == counted.id or (new.is_solved, new.has_notes) < (counted.is_solved, counted.has_notes)
 
 
 def _not_open() -> RequestError:

@@ -54,6 +54,7 @@ def marking_sheet(sheet: Sheet, grades: ClassGrades, sources: Mapping[str, Sourc
     work, goal = result.puzzle, result.goals[0]
     if work is None:
         raise TypeError(result)
+    trace = read_trace(text_of(sources[result.file_digest].read()))
     twins = {student for students in grades.book.twins if sheet.student in students for student in students}
     return {
         "task": work.task,
@@ -68,5 +69,5 @@ def marking_sheet(sheet: Sheet, grades: ClassGrades, sources: Mapping[str, Sourc
         "maximum": number(sheet.possible - goal.worth),
         "may_mark": result.verified,
         "same_run": [grades.naming.shown(student) for student in sorted(twins - {sheet.student})],
-        "recording": recording_for_marking(read_trace(text_of(sources[result.file_digest].read())), language),
+        "recording": recording_for_marking(trace, work.solved_at, language),
     }

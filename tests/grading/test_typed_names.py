@@ -40,3 +40,11 @@ def test_a_short_name_that_two_students_hand_in_is_unclear():
     assert whose_name("Ada", [ADA], CLASSMATES, is_shared=True) == "unclear"
     assert whose_name("Ada Lovelace", [ADA], CLASSMATES, is_shared=True) == "own"
     assert whose_name("Zoe", [called("s1815")], CLASSMATES, is_shared=True) == "unclear"
+
+
+@pytest.mark.parametrize(
+    ("typed", "expected"),
+    [("garcia mario", "own"), ("Mario J. Garcia", "own"), ("Maria Garcia", "unclear"), ("Mario", "unclear")],
+)
+def test_a_similar_name_may_be_that_of_an_unknown_classmate(typed, expected):
+    assert whose_name(typed, [Person("Mario Garcia")], [], is_class_unknown=True) == expected

@@ -51,7 +51,7 @@ def grade(source: Path, submission: Path, about: Submission) -> dict[str, Any]:
 def _check_name(grader: PuzzleGrader, result: Result, own: Sequence[Person], others: Sequence[Person]) -> Result:
     """Refuse a run with a name that isn't the submitter's. Nobody can be asked here, so tell the student what to do."""
     typed = result.puzzle.student if result.puzzle is not None else ""
-    if not result.verified or (whose := whose_name(typed, own, others)) == "own":
+    if not result.verified or (whose := whose_name(typed, own, others, is_class_unknown=not others)) == "own":
         return result
     reason = Grades.other_name() if whose == "other" else Grades.unclear_name()
     advice = f"The name in it is “{typed}”. Solve the puzzle as “{own[0].name}”, or ask your instructor."

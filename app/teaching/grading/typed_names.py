@@ -22,10 +22,18 @@ MAX_WORDS: Final = 4
 """The most words that are joined in every order, as Canvas's file names and Chinese names have no spaces."""
 
 
-def whose_name(typed: str, own: Sequence[Person], others: Iterable[Person], *, is_shared: bool = False) -> Whose:
+def whose_name(
+    typed: str,
+    own: Sequence[Person],
+    others: Iterable[Person],
+    *,
+    is_shared: bool = False,
+    is_class_unknown: bool = False,
+) -> Whose:
     """Return whose name `typed` is. `own` describes the submitter, and `others` the rest of the class.
 
-    `is_shared` says that another student has handed in a run with the same name.
+    `is_shared` says that another student has handed in a run with the same name. With `is_class_unknown`, nothing
+    rules out a classmate with a similar one.
     """
     if not own or any(_is_name_of(typed, each) for each in own):
         return "own"
@@ -33,6 +41,9 @@ def whose_name(typed: str, own: Sequence[Person], others: Iterable[Person], *, i
     classmates = list(others)
     if any(_is_name_of(typed, each) for each in classmates):
         return "unclear" if is_like_own else "other"
+    if is_like_own and is_class_unknown:
+        # Maria Garcia may be Mario Garcia's classmate, so only whole words count.
+        return "own" if any(_shares_full_name(typed, each) for each in own) else "unclear"
     if is_like_own:
         is_contested = is_shared and any(_resembles(typed, each) for each in classmates)
         return "unclear" if is_contested else "own"
@@ -53,6 +64,12 @@ def _spellings(person: Person) -> frozenset[str]:
     identifiers = [*identifiers_of(person).values(), person.email.partition("@")[0]]
     written = (re.sub(r"\W", "", each.casefold()) for each in (person.name, *identifiers))
     return frozenset({*joined, *written, person.name.casefold()} - {""})
+
+
+def _shares_full_name(typed: str, person: Person) -> bool:
+    """Return whether one of two names has several words, and the other has all of them."""
+    shorter, longer = sorted((set(_words(typed)), set(_words(person.name))), key=len)
+    return len(shorter) > 1 and shorter <= longer
 
 
 def _resembles(typed: str, person: Person) -> bool:

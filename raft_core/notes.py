@@ -71,7 +71,7 @@ class PlacedNote:
 
 @dataclass(slots=True, frozen=True)
 class PuzzleTerms:
-    """What a puzzle asks for. `goal` is the name of a goal or a predicate, and `moves` are the kinds that it allows.
+    """A puzzle's task. `goal` is the name of a goal or a predicate, and `moves` are the kinds that it allows.
 
     `explain` is the question that the student's notes must answer, if any. `variations` are the renamings under which
     the puzzle is proved solvable. A run that is one of them has its `student` instead.

@@ -63,7 +63,7 @@ class MoveLabels(Texts):
 
 
 class PuzzleSyntax(Texts):
-    """What the directive `puzzle` expects."""
+    """The texts for errors in the directive `puzzle`."""
 
     goal = Text("goal= with the name of a goal, or with a condition in quotes")
     move = Text("kind of move")

@@ -1,4 +1,4 @@
-"""The goals about what clients are told."""
+"""The goals about clients' writes and reads."""
 
 from raft_core import event as happened
 from raft_core.analysis.facts.losses import find_index
@@ -13,7 +13,7 @@ from raft_core.sim.world import World
 
 
 class ClientMisses(Texts):
-    """What a run lacks for a goal about clients."""
+    """The near misses of the goals about clients."""
 
     got_ok = Text("{client}'s write is committed, but {client} got its OK.")
     still_waiting = Text("{client}'s write is committed, but {client} is still waiting and may get its OK.")

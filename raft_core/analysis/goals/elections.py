@@ -20,7 +20,7 @@ TOTAL_LOSS: Final = parse_percent("100%")
 
 
 class ElectionMisses(Texts):
-    """What a run lacks for a goal about elections."""
+    """The near misses of the goals about elections."""
 
     gave_way = Text(
         "{old} no longer led when {new} was elected. The old leader must stay up and not hear the new term."
@@ -54,7 +54,7 @@ class TwoLeaders(GoalWatch):
 
 
 class _WithCandidates(GoalWatch):
-    """A judge that needs to know who has stood in each term."""
+    """A judge that records the candidates of each term."""
 
     def __init__(self) -> None:
         self._stood: defaultdict[int, list[ServerId]] = defaultdict(list)
@@ -191,7 +191,7 @@ class RemovedServerDeposes(_WithCandidates):
         if not saw_term or step is None or step.cause.flight is None:
             return False
         stood, sender = self._stood[world.server(deposed).node.current_term], step.cause.flight.message.source
-        # A follower can pass a term on. It then counts only if no member has stood in that term.
+        # A follower can pass a term on. It then counts only if no member was a candidate in that term.
         sources = [sender] if sender in stood else stood
         if sources and set(sources) <= set(removed_servers(world)):
             return True

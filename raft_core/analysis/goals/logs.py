@@ -26,7 +26,7 @@ _CHANGE_A_LOG: Final = (
 
 
 class LogMisses(Texts):
-    """What a run lacks for a goal about logs."""
+    """The near misses of the goals about logs."""
 
     minority = Text("{server}'s entry {index} was overwritten, but it had never been stored on a majority.")
     not_overwritten_yet = Text("{leader} leads without entry {index} of a majority, but hasn't overwritten it yet.")

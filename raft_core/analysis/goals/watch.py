@@ -15,7 +15,7 @@ class GoalWatch(ABC):
     """The judge of one goal in one run. It must see every position from 0, and keeps no world."""
 
     missing = ""
-    """What the run has just come close to, and which part it lacks. Whoever reads it may clear it."""
+    """The sentence about the latest near miss. The referee clears it after reading it."""
 
     @abstractmethod
     def is_reached(self, world: World, checks: Checks, step: Step | None) -> bool:

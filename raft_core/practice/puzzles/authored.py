@@ -208,7 +208,7 @@ def _follow(session: Session, branch: Branch, terms: PuzzleTerms, start: int) ->
 
 
 def show_branch(session: Session, branch: Branch, referees: list[Referee]) -> None:
-    """Let some referees see a branch from position 0, until all of them have a result."""
+    """Replay a branch from position 0 for some referees, until all of them have a result."""
     world, checks, step = session.timeline.start.copy(), session.checks_at(session.main, 0), None
     while True:
         for judge in referees:

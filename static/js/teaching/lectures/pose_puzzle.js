@@ -30,7 +30,7 @@ export async function posePuzzle(script) {
 }
 
 /**
- * Let the presenter choose among the students who have started, with those who have solved the puzzle first.
+ * Open the list of the students who have started. Those who have solved the puzzle come first.
  * @param {LectureDocument} known
  */
 export function openRunChooser({ head, rows }) {

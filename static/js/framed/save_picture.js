@@ -123,6 +123,9 @@ export async function showPictureDialog(lab, stateFrom) {
   const title = vm.exampleTitle || vm.title || "raft";
   const stem = title.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, "-").slice(0, 60).replace(/^-|-$/g, "") || "raft";
   const hasNotes = Boolean(vm.notes?.length) && !vm.isPreview;
+  const hint = hasNotes && vm.position === 0 && !vm.noteStop
+    ? t("This is the start of the run. For a picture of a note, go to that note first.")
+    : "";
   let [preview, status] = ["", t("Drawing the picture…")];
   /** @type {{svg: string, box: DOMRect}|null} */
   let picture = null;
@@ -153,7 +156,7 @@ export async function showPictureDialog(lab, stateFrom) {
       const box = frameAround(bounds, false);
       picture = { svg: toSvg(content, box, title), box };
       preview = await toImageUrl(picture.svg);
-      say(isCut ? t("The logs are too long for one picture, so it shows only a part of them.") : "");
+      say(isCut ? t("The logs are too long for one picture, so it shows only a part of them.") : hint);
     }
   }
 

@@ -57,6 +57,7 @@ import {
   setMarks,
   toggleMark,
 } from "./actions/note_editing.js";
+import { moveNote } from "./actions/note_moving.js";
 import { intervene } from "./actions/interventions.js";
 import {
   follow,
@@ -226,6 +227,7 @@ export function createSend(lab) {
     add_note: () => addNote(lab),
     edit_note: ({ id }) => editNote(lab, id),
     change_note: ({ change }) => changeNote(lab, change),
+    move_note: ({ id }) => moveNote(lab, id),
     finish_note: () => finishNote(lab),
     delete_note: () => deleteNote(lab),
     toggle_mark: ({ target }) => toggleMark(lab, target),

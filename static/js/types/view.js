@@ -332,7 +332,7 @@
  *   {type: "add_note"} | {type: "edit_note", id: string} | {type: "finish_note"} | {type: "delete_note"} |
  *   {type: "change_note", change: Partial<import("../generated/frames.js").SentNote>} |
  *   {type: "toggle_mark", target: string} | {type: "clear_marks"} | {type: "marking", on: boolean} |
- *   {type: "rename_run", title: string} | {type: "add_to_lecture"} |
+ *   {type: "move_note", id: string} | {type: "rename_run", title: string} | {type: "add_to_lecture"} |
  *   {type: "stop", by: 1|-1} | {type: "follow", topic: Topic|null} |
  *   {type: "speed", value: number|"auto"} | {type: "live"} | {type: "branch", branch: string} |
  *   {type: "rename", branch: string, name: string} | {type: "fork", position?: number} | {type: "undo"} |

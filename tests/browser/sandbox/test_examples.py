@@ -76,6 +76,14 @@ def test_an_example_is_written_and_found_again(new_context, server):
     expect(note).to_have_text(TEXT)
     expect(page.locator('#events [data-kind="note"]')).to_contain_text(TEXT)
 
+    page.keyboard.press("ArrowLeft")
+    press(page, "Move note 1 here")
+    expect(note).to_have_text(TEXT)
+    expect(lab.headline).not_to_contain_text("S2 refused")
+    lab.notices.get_by_role("button", name="Undo").click()
+    expect(lab.headline).to_contain_text("S2 refused")
+    expect(note).to_have_text(TEXT)
+
     # Marks without a note stay while the run moves on.
     page.keyboard.press("PageDown")
     expect(lab.headline).to_contain_text("S1 refused")

@@ -57,10 +57,21 @@ function drawSteps({ notes = [], noteStop: stop, position }, send) {
 }
 
 /**
+ * Return the index of the note that can be moved to the moment on the screen, or -1.
  * @param {ViewModel} vm
+ * @param {string|undefined} lastShown the ID of the note that was on the screen last
+ */
+function findMovable({ notes = [], noteStop, position, playing, isMarking, lesson, puzzle, isSolution }, lastShown) {
+  if (noteStop || playing || isMarking || lesson || puzzle || isSolution) return -1;
+  return notes.findIndex((note) => note.id === lastShown && note.position !== position);
+}
+
+/**
+ * @param {ViewModel} vm
+ * @param {number} movable
  * @param {Send} send
  */
-function drawTools({ notes = [], marks = [], noteStop: stop, isMarking, lesson, puzzle, isSolution }, send) {
+function drawTools({ notes = [], marks = [], noteStop: stop, isMarking, lesson, puzzle, isSolution }, movable, send) {
   const tool = (/** @type {string} */ says, /** @type {Parameters<Send>[0]} */ action, more = {}) =>
     button(says, () => send(action), { look: "sm ghost", ...more });
   return [
@@ -69,6 +80,8 @@ function drawTools({ notes = [], marks = [], noteStop: stop, isMarking, lesson, 
     marks.length > 0 && tool(t("Clear the marks"), { type: "clear_marks" }, { title: t("Shift+X") }),
     isMarking && tool(tc("note", "Done"), { type: "marking", on: false }, { look: "sm" }),
     !isMarking && stop && tool(tc("note", "Edit"), { type: "edit_note", id: stop.note.id }),
+    movable >= 0 &&
+    tool(t("Move note {number} here", { number: movable + 1 }), { type: "move_note", id: notes[movable].id }),
     !isMarking && notes.length > 0 && !lesson && !puzzle && !isSolution && !staticSite() &&
     !document.body.dataset.inEditor &&
     tool(t("Add to a lecture…"), { type: "add_to_lecture" }, { look: "sm to-lecture" }),
@@ -77,9 +90,10 @@ function drawTools({ notes = [], marks = [], noteStop: stop, isMarking, lesson, 
 
 /**
  * @param {ViewModel} vm
+ * @param {number} movable
  * @param {Send} send
  */
-function drawBar(vm, send) {
+function drawBar(vm, movable, send) {
   const { notes = [], noteStop: stop, givenAnswers = {}, hasLeftExample } = vm;
   const goBack = () => send({ type: "return_to_example" });
   return html`
@@ -88,7 +102,7 @@ function drawBar(vm, send) {
       ${hasLeftExample
         ? button(t("Back to the example"), goBack, { look: "primary", icon: "chevl" })
         : notes.length > 0 && drawSteps(vm, send)}
-      <span class="note-tools">${mayAnnotate(vm) && drawTools(vm, send)}</span>
+      <span class="note-tools">${mayAnnotate(vm) && drawTools(vm, movable, send)}</span>
     </div>
   `;
 }
@@ -110,12 +124,17 @@ export function createNoteBar(parent, send, announce) {
   );
   /** @type {unknown[]} */
   let drawn = [];
+  /** @type {string|undefined} */
+  let lastShown;
   return {
     update(vm) {
       const { notes = [], marks = [], noteStop: stop, draft, isMarking, hasLeftExample } = vm;
       const passed = notes.findLast((note) => note.position <= vm.position);
       const [mayEdit, asked] = [mayAnnotate(vm), stop?.isQuestion && stop.note.question];
-      const inputs = [draft?.id, asked, draft, notes, marks, stop?.note, passed, isMarking, hasLeftExample, mayEdit];
+      lastShown = vm.note?.id ?? lastShown;
+      const movable = findMovable(vm, lastShown);
+      const tools = [isMarking, hasLeftExample, mayEdit, movable];
+      const inputs = [draft?.id, asked, draft, notes, marks, stop?.note, passed, ...tools];
       setData(document.body, "note", vm.note ? (repeatsHeadline(vm.note.says) ? "headline" : "shown") : null);
       if (inputs.every((input, at) => input === drawn[at])) return;
       const [editedBefore, askedBefore] = drawn;
@@ -125,7 +144,7 @@ export function createNoteBar(parent, send, announce) {
       root.hidden =
         !((mayRead && (notes.length > 0 || hasLeftExample)) || (mayEdit && (draft || isMarking || marks.length > 0)));
       setData(document.body, "example", root.hidden ? null : "shown");
-      render(draft ? drawEditor(draft, vm, send) : drawBar(vm, send), root);
+      render(draft ? drawEditor(draft, vm, send) : drawBar(vm, movable, send), root);
       if (asked && asked !== askedBefore) announce(asked);
       // A keyboard on the screen would cover the things to mark. A puzzle's note is mainly text.
       if (draft && draft.id !== editedBefore && (vm.puzzle || matchMedia("(hover: hover)").matches)) {

@@ -26,6 +26,8 @@ def test_examples_keep_their_order_and_are_replaced_until_they_are_presented(ter
     lecture = term.assign("lecture", options={})
     path = f"{term.path}/assignments/{lecture['id']}/examples"
     added = [term.owner.ask("POST", path, example(title), 201) for title in "ABC"]
+    first = {"title": "A", "lesson": added[0]["lesson"], "scenario": added[0]["scenario"]}
+    assert [each["first"] for each in added] == [None, first, first]
     assert term.owner.ask("POST", path, example("B", replaces=True), 201) == added[1]
     assert [each["replaceable"] for each in term.owner.ask("GET", "/api/lectures")] == [["A", "B", "C"]]
     ada = term.join("Ada Lovelace")
@@ -35,7 +37,9 @@ def test_examples_keep_their_order_and_are_replaced_until_they_are_presented(ter
     assert "Enter a title" in term.owner.ask("POST", path, {"script": "cluster S1\ncrash S1"}, 422)["says"]
 
     running = term.present(term.owner, lecture)
-    assert term.owner.ask("POST", path, example("A", replaces=True), 201) != added[0]
+    again = term.owner.ask("POST", path, example("A", replaces=True), 201)
+    assert again["lesson"] != added[0]["lesson"]
+    assert again["first"] is None
     assert term.owner.ask("GET", running)["lesson"]["lesson"] == added[0]["lesson"]
     assert [each["replaceable"] for each in term.owner.ask("GET", "/api/lectures")] == [["B", "C", "A"]]
     term.owner.ask("POST", f"{running}/end", {})

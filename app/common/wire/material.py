@@ -150,12 +150,24 @@ class NewExample(RecordedRun):
     discards_edits: bool = False
 
 
+class WaitingExample(TypedDict):
+    """An example that is planned for a lecture."""
+
+    title: str
+    lesson: str
+    scenario: str
+
+
 class AddedExample(TypedDict):
-    """The material that was made of a run, and its scenario."""
+    """The material that was made of a run, and its scenario.
+
+    `first` is the lecture's first example, if that is another one and the class has seen none of them.
+    """
 
     material: str
     lesson: str
     scenario: str
+    first: WaitingExample | None
 
 
 class OpenLecture(TypedDict):

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Awaitable, Callable, Iterator
 
 from app.common.errors import RequestError
-from app.common.wire.material import AddedExample, Draft, OpenLecture
+from app.common.wire.material import AddedExample, Draft, OpenLecture, WaitingExample
 from app.learning.lessons.history import Document
 from app.teaching.courses.assignment import Assignment
 from app.teaching.courses.assignments import change_assignment
@@ -79,7 +79,17 @@ async def add_example(
         except RequestError:
             await store.delete(course, material.id)
             raise
-    return {"material": material.id, "lesson": material.lesson_id, "scenario": SCENARIO}
+    first = _first_example(courses, course, course.find_assignment(identity), material)
+    return {"material": material.id, "lesson": material.lesson_id, "scenario": SCENARIO, "first": first}
+
+
+def _first_example(courses: Courses, course: Course, assignment: Assignment, added: Material) -> WaitingExample | None:
+    """Return a lecture's first example, unless it is the added one or the class has seen any example."""
+    planned = [each for each in courses.material.all(course.id) if _place(each) in _planned(assignment)]
+    waiting = _not_presented(courses, course, assignment, planned)
+    if not waiting or len(waiting) < len(planned) or waiting[0].id == added.id:
+        return None
+    return {"title": waiting[0].title, "lesson": waiting[0].lesson_id, "scenario": SCENARIO}
 
 
 async def _plan(courses: Courses, course: Course, identity: str, material: Material, by: str) -> None:

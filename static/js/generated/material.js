@@ -129,11 +129,22 @@
  */
 
 /**
+ * An example that is planned for a lecture.
+ * @typedef {object} WaitingExample
+ * @property {string} title
+ * @property {string} lesson
+ * @property {string} scenario
+ */
+
+/**
  * The material that was made of a run, and its scenario.
+ *
+ * `first` is the lecture's first example, if that is another one and the class has seen none of them.
  * @typedef {object} AddedExample
  * @property {string} material
  * @property {string} lesson
  * @property {string} scenario
+ * @property {WaitingExample|null} first
  */
 
 /**

@@ -12,18 +12,26 @@ export const mayProject = () => !windowIs("narrow");
 export const isProjecting = () => root().dataset.mode === "projector";
 
 /**
+ * Turn projector mode on or off for this page only.
+ * @param {boolean} on
+ */
+export function projectPage(on) {
+  root().toggleAttribute("data-wants-projector", on);
+  dispatchEvent(new Event("resize"));
+}
+
+/**
  * Turn projector mode on or off. The choice applies to this tab only, so that other labs open in the normal layout.
  * @param {boolean} on
  */
 export function project(on) {
-  root().toggleAttribute("data-wants-projector", on);
   try {
     if (on) sessionStorage.setItem(KEY, "projector");
     else sessionStorage.removeItem(KEY);
   } catch {
     // Without storage, the change still applies to this page.
   }
-  dispatchEvent(new Event("resize"));
+  projectPage(on);
 }
 
 /** Return the number of screen pixels per layout pixel. */

@@ -34,6 +34,10 @@ def test_an_example_goes_from_the_sandbox_to_the_projector(page, new_context, ow
     assert violations(page) == []
     page.keyboard.press("Enter")
     expect(page.get_by_role("button", name="Present it now")).to_be_focused()
+    lab.enter(own_server.url, 'title "Later"\ncluster S1 S2 S3\nnote "Later."')
+    page.get_by_role("button", name="Add to a lecture").click()
+    page.get_by_role("button", name="Add", exact=True).click()
+    expect(page.get_by_role("button", name="Start with the first")).to_be_focused()
     page.keyboard.press("Enter")
     page.wait_for_url(re.compile("mode=projector"))
     lab.ready()
@@ -51,6 +55,10 @@ def test_an_example_goes_from_the_sandbox_to_the_projector(page, new_context, ow
     click_until("Choose the next scenario")
     expect(ada.lab.lesson).to_contain_text("This question has no right answer")
 
+    # The projector's layout ends with the lecture's address.
+    lab.open(f"{own_server.url}/lab")
+    expect(page.locator("html")).not_to_have_attribute("data-mode", "projector")
+
 
 def test_a_clicker_presents_three_examples_from_an_empty_sandbox(page, own_server):
     def add(tab, title, script):
@@ -60,19 +68,22 @@ def test_a_clicker_presents_three_examples_from_an_empty_sandbox(page, own_serve
         if title == "A":
             tab.get_by_label("Instructor key").fill(own_server.instructor_key)
         tab.get_by_role("button", name="Add", exact=True).click()
-        expect(tab.get_by_role("button", name="Present it now")).to_be_visible()
+        main = "Present it now" if title == "A" else "Start with the first"
+        expect(tab.get_by_role("button", name=main)).to_be_focused()
         expect(tab).to_have_title(re.compile(f"^{title}"))
         return lab
 
-    def press(move=None):
-        """Press Page Down once, when the clicker no longer ignores the move."""
+    def press(move=None, key="PageDown"):
+        """Press a key of the clicker once, when the clicker no longer ignores the move."""
         if move:
             expect(page.locator(".clicker")).to_have_attribute("data-move", move)
         page.wait_for_timeout({"close": 2100, "outcome": 1100}.get(move, 600))
-        page.keyboard.press("PageDown")
+        page.keyboard.press(key)
 
     def go_to(title):
         expect(choice.locator("option:checked")).to_have_text(title)
+        expect(page.get_by_role("dialog").get_by_role("status")).to_have_text(re.compile(r"^\s*Page Down goes there"))
+        expect(page.get_by_role("dialog")).not_to_contain_text("gradebook")
         with page.expect_event("load"):
             press()
         expect(note).to_have_text(f"{title} begins.")
@@ -103,3 +114,8 @@ def test_a_clicker_presents_three_examples_from_an_empty_sandbox(page, own_serve
     press("leave")
     expect(page.get_by_role("dialog")).to_contain_text("No more scenarios are planned")
     expect(choice).to_have_value("")
+    press()
+    press(key="PageUp")
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    assert len(page.request.get(f"{own_server.url}/api/lectures").json()[0]["presented"]) == 3
+    expect(page).to_have_title(re.compile("^C"))

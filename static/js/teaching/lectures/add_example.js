@@ -20,7 +20,7 @@ import { LectureChoice, pathOf, present, presented } from "./open_lectures.js";
 
 /**
  * @param {OpenLecture} lecture
- * @param {AddedExample} example
+ * @param {{lesson: string, scenario: string}} example
  */
 const presentExample = (lecture, { lesson, scenario }) =>
   present(
@@ -77,22 +77,39 @@ export async function addToLecture(lab) {
           <a href="${editor}" target="_blank">${t("Open it in the lesson editor")}</a>
         </p>
       `,
+      example.first && muted(t("The first example of this lecture is “{title}”.", { title: example.first.title })),
     ];
   }
 
   const close = () => dialog.close();
+  let skipsEarlier = false;
   function content() {
     const isReady = added || (ownTitle && !choice.needsKey);
     const submit = { look: "primary", type: /** @type {const} */ ("submit"), autofocus: Boolean(isReady) };
+    const first = added?.example.first;
     return html`
       ${parts(added ? result(added) : choices())}
       <p class="move-t" role="alert"></p>
       <div class="ways">
         ${button(added ? t("Close") : t("Cancel"), close)}
-        ${button(added ? t("Present it now") : t("Add"), null, submit)}
+        ${first && button(t("Present this one now"), presentThisOne)}
+        ${button(first ? t("Start with the first") : added ? t("Present it now") : t("Add"), null, submit)}
       </div>
     `;
   }
-  const submit = () => added ? presentExample(added.lecture, added.example).then(close) : add();
-  const dialog = showDialog("movec add-example", createLiveForm("", content, submit).node);
+
+  function presentThisOne() {
+    skipsEarlier = true;
+    form.requestSubmit();
+    skipsEarlier = false;
+  }
+
+  function submit() {
+    if (!added) return add();
+    const { lecture, example } = added;
+    return presentExample(lecture, skipsEarlier ? example : example.first ?? example).then(close);
+  }
+
+  const form = createLiveForm("", content, submit).node;
+  const dialog = showDialog("movec add-example", form);
 }

@@ -3,9 +3,10 @@
 /** @import { LectureDocument } from "../../generated/lecture_frames.js" */
 /** @import { AssignmentDocument } from "../../generated/assignments.js" */
 /** @import { OpenLecture } from "../../generated/material.js" */
-/** @import { Offered } from "./scenarios.js" */
+/** @import { Offer, Offered } from "./scenarios.js" */
 
 import { html } from "../../page/html.js";
+import { isProjecting } from "../../page/projector.js";
 import { muted } from "../shared/templates.js";
 import { scenarioTitle } from "./document.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
@@ -24,25 +25,37 @@ const describeFollowers = (n) =>
     : t("{n:student who is|students who are} following will move immediately.", { n });
 
 /**
- * Describe how a move would affect the members and their work.
+ * Describe the members and the answers that a move would interrupt.
  * @param {LectureDocument} known
  */
-function consequences({ head, splits }) {
+function warnings({ head, splits }) {
   const isUndecided = splits.some(({ own, answered, bars, came_true }) =>
     !own && answered > 0 && !came_true && bars.every(({ right }) => right === null)
   );
   return [
-    describeFollowers(head.following),
     head.exploring > 0 &&
     t("{n:student|students} exploring alone can finish first. Their page shows where the class is.", {
       n: head.exploring,
     }),
-    t("All answers and goals so far are saved and count in the gradebook and the traces. The table shows the new scenario."),
     isUndecided && t("One question has no outcome. Its answers are saved but don't earn points."),
     head.control_name && t("{name} loses control.", { name: head.control_name }),
-    t("The class's run stops here and is saved in the traces. If you come back, the scenario starts over."),
-  ].filter((says) => typeof says === "string");
+  ].flatMap((says) => says || []);
 }
+
+/**
+ * Describe how a move would affect the members and their work.
+ * @param {LectureDocument} known
+ */
+const consequences = (known) => [
+  describeFollowers(known.head.following),
+  ...warnings(known),
+  t("All answers and goals so far are saved and count in the gradebook and the traces. The table shows the new scenario."),
+  t("The class's run stops here and is saved in the traces. If you come back, the scenario starts over."),
+];
+
+/** @param {string[]} items */
+const drawEffects = (items) =>
+  items.length > 0 && html`<ul aria-label="${t("What happens")}">${items.map((says) => html`<li>${says}</li>`)}</ul>`;
 
 /**
  * @param {Offered[]} lessons
@@ -81,19 +94,18 @@ const homeworkWith = (assignments, value) =>
     kind === "homework" && /** @type {string[]} */ (scenarios).some((scenario) => `${lesson}/${scenario}` === value)
   );
 
-/**
- * @param {string} lesson
- * @param {number} minutes
- * @param {number} goals
- * @param {number} questions
- */
-function describeScenario(lesson, minutes, goals, questions) {
+/** @param {Offer & {lesson: string}|null} offer null for the sandbox */
+function drawOffer(offer) {
+  if (!offer) return html`<b>${t("Five servers.")}</b>${" "}${t("No steps, goals or questions.")}`;
+  const { lesson, title, summary, minutes, goals, questions } = offer;
+  // An example has only a title, and its goals are its notes.
+  const isExample = summary === title;
   const details = clauses([
     t("{n} min", { n: count(minutes) }),
-    t("{goals:goal|goals}", { goals }),
+    !isExample && t("{goals:goal|goals}", { goals }),
     questions > 0 && t("{questions:question|questions}", { questions }),
   ]);
-  return t("{lesson}: {details}.", { lesson, details });
+  return html`<b>${t("{lesson}: {details}.", { lesson, details })}</b>${" "}${!isExample && summary}`;
 }
 
 /**
@@ -113,30 +125,45 @@ function createFields(id, known, lessons, assignments, seen) {
   const proposed = planned.length > 0 ? nextPlanned(planned, now, seen) : next ? valueOf(next) : "";
   let chosen = proposed;
   const choose = (/** @type {{target: HTMLSelectElement}} */ { target }) => chosen = target.value;
-  function fields() {
-    const offer = offerOf(lessons, chosen);
-    const facts = offer
-      ? describeScenario(offer.lesson, offer.minutes, offer.goals, offer.questions)
-      : t("Five servers.");
+  const isPlanOver = planned.length > 0 && proposed === "";
+
+  /** @param {unknown} description */
+  function drawChoice(description) {
     const title = homeworkWith(assignments, chosen)?.title;
     return html`
-      ${muted(t("The class is at {title}.", { title: scenarioTitle(known.lesson) }))}
-      ${planned.length > 0 && proposed === "" && muted(t("No more scenarios are planned for this lecture."))}
       <div class="move-f">
         <label for="move-to">${t("To")}</label>
         <select class="input" id="move-to" aria-describedby="move-says" @input="${choose}">
           ${options(lessons, planned, now, proposed)}
         </select>
         <p id="move-says" role="status">
-          <b>${facts}</b>${" "}${offer?.summary ?? t("No steps, goals or questions.")}${" "}
+          ${description}${" "}
           <strong>${title && t("It is graded in “{title}”, so the class would see the answers.", { title })}</strong>
         </p>
       </div>
-      <h3>${t("What happens")}</h3>
-      <ul aria-label="${t("What happens")}">${consequences(known).map((says) => html`<li>${says}</li>`)}</ul>
     `;
   }
-  return { fields, place: () => placeOf(chosen) };
+
+  const onDesk = () =>
+    html`
+      ${muted(t("The class is at {title}.", { title: scenarioTitle(known.lesson) }))}
+      ${isPlanOver && muted(t("No more scenarios are planned for this lecture."))}
+      ${drawChoice(drawOffer(offerOf(lessons, chosen)))}
+      <h3>${t("What happens")}</h3>
+      ${drawEffects(consequences(known))}
+    `;
+  const onProjector = () => [
+    drawChoice(chosen ? t("Page Down goes there. Page Up stays here.") : t("Page Up closes this.")),
+    drawEffects(warnings(known)),
+  ];
+  const form = isProjecting()
+    ? {
+      title: isPlanOver ? t("No more scenarios are planned") : t("Next scenario"),
+      fields: onProjector,
+      className: proposed ? "projected has-next" : "projected",
+    }
+    : { title: t("Take the class to another scenario"), fields: onDesk };
+  return { ...form, place: () => placeOf(chosen) };
 }
 
 /**
@@ -183,9 +210,9 @@ export async function openMove(id, known) {
     fetchSheet("lecture_move"),
   ]);
   const lessons = /** @type {Offered[]} */ ([...all, ...own]).filter(({ broken }) => !broken);
-  const { fields, place } = createFields(id, known, lessons, assignments, lecture?.presented ?? []);
-  showFormDialog(t("Take the class to another scenario"), {
-    fields,
+  const { title, place, ...form } = createFields(id, known, lessons, assignments, lecture?.presented ?? []);
+  showFormDialog(title, {
+    ...form,
     cancel: t("Stay here"),
     submit: t("Take the class there"),
     onSubmit: () => ask("POST", lecturePath(id, "/room"), place()),

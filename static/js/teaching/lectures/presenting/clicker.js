@@ -116,16 +116,17 @@ export class Clicker {
     const isModified = event.ctrlKey || event.metaKey || event.altKey;
     if (!(isForward || event.key === "PageUp") || isModified || !this.lecture.isPresenting()) return;
     const dialog = document.querySelector("dialog[open]:not(.problem-overlay)");
-    const move = dialog?.querySelector("#move-to")?.closest("form");
+    const destination = /** @type {HTMLSelectElement|null|undefined} */ (dialog?.querySelector("#move-to"));
     // Other dialogs, such as Help, scroll with these keys.
-    if (dialog && !move) return;
+    if (dialog && !destination) return;
     event.preventDefault();
     event.stopImmediatePropagation();
     if (event.repeat || Date.now() - this.#pressed_ms < BOUNCE_MS) return;
     this.#pressed_ms = Date.now();
-    if (!move) this.#press(!isForward ? "back" : event.shiftKey ? "skip" : "forward");
-    else if (isForward) move.requestSubmit();
-    else move.closest("dialog")?.close();
+    if (!destination) this.#press(!isForward ? "back" : event.shiftKey ? "skip" : "forward");
+    else if (!isForward) destination.closest("dialog")?.close();
+    // The empty value is the sandbox, which is proposed after the last scenario. A move there can't be undone.
+    else if (destination.value) destination.form?.requestSubmit();
   }
 
   /** @param {"forward"|"back"|"skip"} direction */

@@ -5,7 +5,7 @@
 /** @import { Action, Answered, View, ViewModel } from "../../../types/view.js" */
 
 import { at } from "../../../page/base.js";
-import { mayProject, project } from "../../../page/projector.js";
+import { mayProject, projectPage } from "../../../page/projector.js";
 import { NoRoom } from "../../../room/session.js";
 import { fetchSheet } from "../../../page/load_stylesheet.js";
 import { foldLesson } from "../../../page/shell.js";
@@ -492,7 +492,7 @@ export async function attendLecture(id, fields) {
     fetchSheet("lecture_slide"),
     fetchSheet("link_dialog"),
   ]);
-  if (fields.get("mode") === "projector" && mayProject()) project(true);
+  if (fields.get("mode") === "projector" && mayProject()) projectPage(true);
   try {
     const known = await ask("GET", lecturePath(id));
     setClock(known.now_ms);

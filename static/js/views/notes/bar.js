@@ -8,6 +8,7 @@ import { staticSite } from "../../page/base.js";
 import { button, iconButton } from "../../page/buttons.js";
 import { classes, html, icon, mount, render } from "../../page/html.js";
 import { setData } from "../../page/shell.js";
+import { windowIs } from "../../page/window.js";
 import { mayAnnotate } from "../../state/view_model.js";
 import { t, tc } from "../../words/translate.js";
 import { drawEditor, drawMarks } from "./editor.js";
@@ -74,14 +75,14 @@ function findMovable({ notes = [], noteStop, position, playing, isMarking, lesso
 function drawTools({ notes = [], marks = [], noteStop: stop, isMarking, lesson, puzzle, isSolution }, movable, send) {
   const tool = (/** @type {string} */ says, /** @type {Parameters<Send>[0]} */ action, more = {}) =>
     button(says, () => send(action), { look: "sm ghost", ...more });
+  const move = windowIs("narrow") ? t("Move here") : t("Move note {number} here", { number: movable + 1 });
   return [
     isMarking && drawMarks(marks, send),
     isMarking && html`<span class="muted">${t("Press entries, servers, messages or the client to mark them.")}</span>`,
     marks.length > 0 && tool(t("Clear the marks"), { type: "clear_marks" }, { title: t("Shift+X") }),
     isMarking && tool(tc("note", "Done"), { type: "marking", on: false }, { look: "sm" }),
     !isMarking && stop && tool(tc("note", "Edit"), { type: "edit_note", id: stop.note.id }),
-    movable >= 0 &&
-    tool(t("Move note {number} here", { number: movable + 1 }), { type: "move_note", id: notes[movable].id }),
+    movable >= 0 && tool(move, { type: "move_note", id: notes[movable].id }),
     !isMarking && notes.length > 0 && !lesson && !puzzle && !isSolution && !staticSite() &&
     !document.body.dataset.inEditor &&
     tool(t("Add to a lecture…"), { type: "add_to_lecture" }, { look: "sm to-lecture" }),

@@ -1,7 +1,7 @@
 // The marks and the question of a note, and the stop at which a reader is.
 
 import assert from "node:assert/strict";
-import { questionProblem, toggled } from "../../static/js/raft/notes.js";
+import { questionProblem, splitText, toggled } from "../../static/js/raft/notes.js";
 import { stopAt } from "../../static/js/state/notes.js";
 
 const NOTE = {
@@ -15,6 +15,19 @@ const NOTE = {
   answers: [],
   right: null,
 };
+
+Deno.test("a long text is split after a sentence or a word, and nothing is lost", () => {
+  const sentence = `${"word ".repeat(39)}end.`;
+  assert.deepEqual(splitText(`${sentence}\n\n${sentence}`), [sentence, sentence]);
+  assert.deepEqual(splitText(""), [""]);
+  for (
+    const [text, gap] of [["word ".repeat(200).trim(), " "], [`x${"😀".repeat(300)}`, ""], ["任期。".repeat(200), ""]]
+  ) {
+    const parts = splitText(text);
+    assert.equal(parts.join(gap), text);
+    assert.ok(parts.every((part) => part.length <= 280 && part.isWellFormed()));
+  }
+});
 
 Deno.test("marked entries join into ranges, and a range splits where a mark is removed", () => {
   let marks = ["S1:2", "S2:3", "S1"];

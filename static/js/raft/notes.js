@@ -1,9 +1,35 @@
-// The marks and the question of a note that is being written.
+// The text, the marks and the question of a note that is being written.
 
 /** @import { SentNote } from "../generated/frames.js" */
 
+import { NOTE_LIMITS } from "../generated/frames.js";
 import { t } from "../words/translate.js";
 import { entriesOf } from "./entry_targets.js";
+
+/** The number of notes into which one text may be split. A room limits how many frames it takes at once. */
+export const MAX_PARTS = 12;
+
+/**
+ * Split a text into parts that each fit in a note. A part ends after a sentence if it can, or else after a word.
+ * @param {string} text
+ * @returns {string[]} at least one part
+ */
+export function splitText(text) {
+  const limit = NOTE_LIMITS.text;
+  /** @type {string[]} */
+  const parts = [];
+  let rest = text.trim().replaceAll(/\s+/g, " ");
+  while (rest.length > limit) {
+    const head = rest.slice(0, limit + 1);
+    const ends = [/[.!?](?= )|[。！？]/g, /.(?= )/g].map((pattern) =>
+      [...head.matchAll(pattern)].map(({ index }) => index + 1).findLast((end) => limit / 2 < end && end <= limit)
+    );
+    const end = ends[0] ?? ends[1] ?? (rest.slice(0, limit).isWellFormed() ? limit : limit - 1);
+    parts.push(rest.slice(0, end));
+    rest = rest.slice(end).trimStart();
+  }
+  return [...parts, rest];
+}
 
 /**
  * Add a target to a list, or remove it. Entries that are next to each other become one range.

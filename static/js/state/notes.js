@@ -5,6 +5,8 @@
 /** @import { Store } from "./store.js" */
 /** @import { UiState } from "./view_model.js" */
 
+import { splitText } from "../raft/notes.js";
+
 /** @typedef {{note: SentNote, position: number, isQuestion: boolean}} NoteStop a note, or the question before it */
 
 /**
@@ -73,7 +75,7 @@ const figures = new WeakMap();
  */
 export function figureOfNote(note) {
   const { branch, position, says, targets } = note;
-  const notes = says.trim() ? [{ says, targets: targets.slice(0, MAX_LINES) }] : [];
+  const notes = says.trim() ? [{ says: splitText(says)[0], targets: targets.slice(0, MAX_LINES) }] : [];
   if (!figures.has(note)) figures.set(note, { step: "", branch, position, focus: [], notes });
   return figures.get(note) ?? null;
 }

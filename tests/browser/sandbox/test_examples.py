@@ -62,8 +62,8 @@ def test_an_example_is_written_and_found_again(new_context, server):
     lab.server("S1").focus()
     page.keyboard.press("Enter")
     expect(editor.locator(".mark")).to_have_text(["S2's entries 2 to 3", "S1"])
-    press(page, "Add a question")
-    expect(editor.get_by_label("Question", exact=True)).to_be_focused()
+    add = editor.get_by_role("button", name="Add a question")
+    assert add.evaluate("button => (button.click(), document.activeElement.ariaLabel)") == "Question"
     page.keyboard.type("Will S2 vote?\nYes")
     press(page, "Done")
     expect(lab.notices).to_contain_text("at least two answers")

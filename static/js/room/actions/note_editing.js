@@ -5,7 +5,7 @@
 /** @import { Lab } from "../lab.js" */
 
 import { NOTE_LIMITS } from "../../generated/frames.js";
-import { questionProblem, toggled } from "../../raft/notes.js";
+import { MAX_PARTS, questionProblem, splitText, toggled } from "../../raft/notes.js";
 import { pointedTargets } from "../../state/decision.js";
 import { NO_NOTES } from "../../state/notes.js";
 import { mayAnnotate, viewModel } from "../../state/view_model.js";
@@ -19,6 +19,12 @@ import { hold, release } from "./playback.js";
 const SAVE_AFTER_MS = 400;
 /** @type {ReturnType<typeof setTimeout>|undefined} */
 let timer;
+/** @type {Map<string, string[]>} the IDs of the notes that have the rest of a long text, by the ID of its draft */
+const continuations = new Map();
+
+const newId = () => Math.random().toString(36).slice(2, 12);
+/** @param {Lab} lab */
+const allNotes = ({ uiState }) => (uiState.notebook ?? NO_NOTES).notes;
 
 /**
  * Send a change to the room, and return whether that was possible.
@@ -37,7 +43,7 @@ function write(lab, frame, change) {
 }
 
 /**
- * Save a note, without a question that is not complete yet.
+ * Save a note, without a question that is not complete yet. A long text continues in further notes.
  * @param {Lab} lab
  * @param {SentNote} draft
  */
@@ -45,13 +51,55 @@ function save(lab, draft) {
   clearTimeout(timer);
   const answers = questionProblem(draft) ? [] : draft.answers.filter((answer) => answer.trim());
   const right = answers.indexOf(draft.answers[draft.right ?? -1]);
+  const [says, ...rest] = splitText(draft.says);
   const note = {
     ...draft,
+    says,
     question: answers.length > 0 ? draft.question : "",
     answers,
     right: right < 0 ? null : right,
   };
-  if (!note.says.trim() && !note.question && note.targets.length === 0) return remove(lab, note.id);
+  const isEmpty = !says && !note.question && note.targets.length === 0;
+  return (isEmpty ? remove(lab, note.id) : put(lab, note)) && saveRest(lab, draft, rest);
+}
+
+/**
+ * Save the further parts of a draft's text, as far as there is room for them.
+ * @param {Lab} lab
+ * @param {SentNote} draft
+ * @param {string[]} parts
+ */
+function saveRest(lab, draft, parts) {
+  const before = continuations.get(draft.id) ?? [];
+  const ids = parts.slice(0, roomFor(lab, draft) - 1).map((_, at) => before[at] ?? newId());
+  continuations.set(draft.id, ids);
+  // The notes of a moment are in the order in which they were added, so later ones are added again after a new part.
+  const here = allNotes(lab).filter(({ position }) => position === draft.position);
+  const later = here.slice(here.findIndex(({ id }) => id === draft.id) + 1).filter(({ id }) => !before.includes(id));
+  const moved = ids.length > before.length ? later : [];
+  const changed = ids
+    .map((id, at) => ({ ...draft, id, says: parts[at], targets: [], question: "", answers: [], right: null }))
+    .filter(({ id, says }) => !here.some((note) => note.id === id && note.says === says));
+  return [...before.slice(ids.length), ...moved.map(({ id }) => id)].every((id) => remove(lab, id)) &&
+    [...changed, ...moved].every((note) => put(lab, note));
+}
+
+/**
+ * Return how many notes a draft's text may take.
+ * @param {Lab} lab
+ * @param {SentNote} draft
+ */
+function roomFor(lab, draft) {
+  const own = [draft.id, ...continuations.get(draft.id) ?? []];
+  const free = NOTE_LIMITS.notes - allNotes(lab).filter(({ id }) => !own.includes(id)).length;
+  return Math.max(1, Math.min(MAX_PARTS, free));
+}
+
+/**
+ * @param {Lab} lab
+ * @param {SentNote} note
+ */
+function put(lab, note) {
   const { asked_at: _, ...fields } = note;
   return write(lab, { type: "save_note", ...fields }, ({ notes }) => {
     const at = notes.findIndex(({ id }) => id === note.id);
@@ -83,12 +131,12 @@ export function addNote(lab) {
   }
   const { branch, target: position } = playhead;
   const isFirstHere = !vm.notes?.some((note) => note.position === position);
-  // A student's explanation must be in their own words.
+  // A student's explanation must have only their own words and marks.
   const headline =
     (isFirstHere && position > 0 && !vm.puzzle && document.querySelector("#headline > p")?.textContent) || "";
-  const targets = vm.marks?.length ? vm.marks : vm.decision ? pointedTargets(vm) : [];
+  const targets = vm.marks?.length ? vm.marks : vm.decision && !vm.puzzle ? pointedTargets(vm) : [];
   uiState.draft = {
-    id: Math.random().toString(36).slice(2, 12),
+    id: newId(),
     branch,
     position,
     asked_at: position,
@@ -109,6 +157,7 @@ export function addNote(lab) {
 export function editNote(lab, id) {
   if (!mayAct(lab) || !finishNote(lab)) return;
   showNote(lab, id);
+  continuations.delete(id);
   Object.assign(lab.uiState, { draft: lab.uiState.notebook?.notes.find((note) => note.id === id), isMarking: false });
 }
 
@@ -132,7 +181,10 @@ export function finishNote(lab) {
   const { uiState } = lab;
   const { draft } = uiState;
   if (!draft) return true;
-  const problem = questionProblem(draft);
+  const room = roomFor(lab, draft);
+  const problem = splitText(draft.says).length > room
+    ? t("This text doesn't fit in {n:note|notes}. Shorten it.", { n: room })
+    : questionProblem(draft);
   if (problem) lab.notify({ says: problem, about: "note" });
   if (problem || !save(lab, draft)) return false;
   lab.dismiss("note");
@@ -148,7 +200,7 @@ export function finishNote(lab) {
 export function deleteNote(lab) {
   const { draft } = lab.uiState;
   clearTimeout(timer);
-  if (!draft || !remove(lab, draft.id)) return;
+  if (!draft || !remove(lab, draft.id) || !saveRest(lab, draft, [])) return;
   lab.uiState.draft = null;
   lab.notify({ says: t("Note deleted."), action: { says: t("Undo"), does: () => save(lab, draft) }, about: "note" });
 }

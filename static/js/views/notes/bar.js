@@ -149,8 +149,8 @@ export function createNoteBar(parent, send, announce) {
       if (asked && asked !== askedBefore) announce(asked);
       // A keyboard on the screen would cover the things to mark. A puzzle's note is mainly text.
       if (draft && draft.id !== editedBefore && (vm.puzzle || matchMedia("(hover: hover)").matches)) {
-        root.querySelector("input")?.focus();
-        root.querySelector("input")?.select();
+        root.querySelector("textarea")?.focus();
+        root.querySelector("textarea")?.select();
       }
     },
   };

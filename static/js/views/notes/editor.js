@@ -5,12 +5,15 @@
 
 import { NOTE_LIMITS } from "../../generated/frames.js";
 import { button } from "../../page/buttons.js";
-import { html, icon, keyed, live } from "../../page/html.js";
-import { describeTarget, questionProblem } from "../../raft/notes.js";
+import { html, icon, keyed, live, render } from "../../page/html.js";
+import { describeTarget, MAX_PARTS, questionProblem, splitText } from "../../raft/notes.js";
 import { t, tc } from "../../words/translate.js";
 import { tellAction } from "../headline/news.js";
 
 /** @typedef {(change: Partial<SentNote>) => void} Change */
+
+/** The editor counts down the last characters of a note. */
+const COUNTED = 60;
 
 /**
  * Draw marks as buttons that remove them.
@@ -36,6 +39,31 @@ const field = (label, value, limit, take) =>
       @input="${(/** @type {{target: HTMLInputElement}} */ { target }) =>
         take(target.value.replaceAll(/\p{Cc}/gu, " "))}">
   `;
+
+/**
+ * Draw the field of a note's text. It has no limit, because a long text is saved as several notes.
+ * @param {string} label
+ * @param {string} value
+ * @param {Change} change
+ */
+const textField = (label, value, change) =>
+  html`
+    <textarea class="input" rows="2" aria-label="${label}" placeholder="${label}" aria-describedby="note-length"
+      .value="${live(value)}" @input="${(/** @type {{target: HTMLTextAreaElement}} */ { target }) =>
+        change({ says: target.value.replaceAll(/(?!\n)\p{Cc}/gu, " ") })}"></textarea>
+  `;
+
+/**
+ * Say how much room a note has left, or into how many notes its text is split. Return "" for a short text.
+ * @param {string} text
+ */
+function describeLength(text) {
+  const parts = splitText(text);
+  const left = NOTE_LIMITS.text - parts[0].length;
+  if (parts.length > MAX_PARTS) return t("This text doesn't fit in {n:note|notes}. Shorten it.", { n: MAX_PARTS });
+  if (parts.length > 1) return t("This text is saved as {n:note|notes}.", { n: parts.length });
+  return left > COUNTED ? "" : t("{n:character|characters} left. More text goes into another note.", { n: left });
+}
 
 /**
  * Say at which moment a note's question is asked. The room decides that once the question is complete.
@@ -101,23 +129,28 @@ export function drawEditor(draft, vm, send) {
   }
   /** @param {{currentTarget: HTMLElement}} event */
   function addQuestion({ currentTarget }) {
-    const form = currentTarget.closest("form");
-    change({ answers: ["", ""] });
-    requestAnimationFrame(() => form?.querySelectorAll("input")[1]?.focus());
+    const [bar, answers] = [/** @type {HTMLElement} */ (currentTarget.closest(".note-bar")), ["", ""]];
+    change({ answers });
+    // The next key may come before the next frame.
+    render(drawEditor({ ...draft, answers }, vm, send), bar);
+    bar.querySelector("input")?.focus();
   }
   const removeQuestion = () => change({ question: "", answers: [], right: null });
   /** @param {KeyboardEvent & {currentTarget: HTMLElement}} event */
   function onKey(event) {
     if (event.isComposing) return;
     if (event.key === "Escape") return finish(event);
-    if (event.key !== "Enter" || !(event.target instanceof HTMLInputElement) || !questionProblem(draft)) return;
+    const fields = /** @type {HTMLElement[]} */ ([...event.currentTarget.querySelectorAll("textarea, input")]);
+    const at = fields.indexOf(/** @type {HTMLElement} */ (event.target));
+    // A student may write paragraphs, and keys that follow a closed note would act on the run.
+    if (event.key !== "Enter" || at < 0 || (at === 0 && (vm.puzzle || event.shiftKey))) return;
     // Until the question is complete, Enter goes to the next field.
-    const fields = [...event.currentTarget.querySelectorAll("input")];
-    const next = fields[fields.indexOf(event.target) + 1];
-    if (next) event.preventDefault();
-    next?.focus();
+    const next = questionProblem(draft) && fields[at + 1];
+    if (!next) return finish(event);
+    event.preventDefault();
+    next.focus();
   }
-  const hasQuestion = draft.answers.length > 0;
+  const [hasQuestion, length] = [draft.answers.length > 0, describeLength(draft.says)];
   // A class would get the answer together with the question, and a lecture has its own polls.
   const mayAsk = !vm.puzzle && !hasQuestion && !vm.lesson && !vm.inAssignment;
   return keyed(
@@ -125,14 +158,10 @@ export function drawEditor(draft, vm, send) {
     html`
       <form class="note-editor" aria-label="${tc("note", "Note")}" @submit="${finish}" @keydown="${onKey}">
         <div class="note-row">
-          ${field(
-            vm.puzzle?.explain || t("What should the reader notice?"),
-            draft.says,
-            NOTE_LIMITS.text,
-            (says) => change({ says }),
-          )}
+          ${textField(vm.puzzle?.explain || t("What should the reader notice?"), draft.says, change)}
           ${button(tc("note", "Done"), null, { look: "primary", type: "submit" })}
         </div>
+        <p class="muted" id="note-length" ?hidden="${!length}">${length}</p>
         ${hasQuestion && drawQuestion(draft, describeMoment(draft, vm), change)}
         <div class="note-row">
           ${drawMarks(draft.targets, send)}

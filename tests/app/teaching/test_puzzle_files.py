@@ -122,6 +122,9 @@ def test_marks_go_into_every_export_and_a_missing_one_is_never_zero(serve):
         return export(teacher, path, "", form, **for_platform).decode("utf-8-sig")
 
     assert [row["points"] for row in rows_of(text("totals-csv")).values()] == ["7.5", ""]
+    for form in ("totals-csv", "csv"):
+        assert {row["lesson"] for row in csv.DictReader(io.StringIO(text(form)))} == {read_puzzle(PUZZLE).title}
+    assert teacher.ask("POST", f"{path}/export", {"form": "totals-csv"})["name"] == "two-leaders-grades.csv"
     assert [row["points"] for row in csv.DictReader(io.StringIO(text("csv")))] == ["5", "2.5", "5", ""]
     assert [each["score"] for each in json.loads(text("json"))["students"]] == [7.5, None]
     assert text("xapi").count('/verbs/scored"') == 1

@@ -32,6 +32,7 @@ def test_from_dropped_files_to_marks_in_a_csv(page, server, watch, tmp_path):
     points.fill("33")
     page.keyboard.press("PageDown")
     expect(page.get_by_role("alert")).to_have_text("Enter 0 to 3 points.")
+    expect(page.locator(".marking-status")).to_contain_text("These points aren't saved.")
     page.keyboard.type("2,5")
     page.keyboard.press("Tab")
     page.keyboard.type("Name the rule.")
@@ -67,3 +68,10 @@ def test_from_dropped_files_to_marks_in_a_csv(page, server, watch, tmp_path):
         page.get_by_role("button", name="Download anyway").click()
     rows = csv.DictReader(io.StringIO(download.value.path().read_text(encoding="utf-8-sig")))
     assert [(row["points"], row["comment"]) for row in rows] == [("7.5", "Name the rule."), ("6", ""), ("", "")]
+
+    assert "Name the rule." in page.evaluate("JSON.stringify(localStorage)")
+    page.goto(f"{server.url}/courses")
+    page.get_by_role("button", name="Sign out").click()
+    with page.expect_navigation():
+        page.get_by_role("dialog").get_by_role("button", name="Sign out").click()
+    assert "Name the rule." not in page.evaluate("JSON.stringify(localStorage)")

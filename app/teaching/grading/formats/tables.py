@@ -34,7 +34,8 @@ PUZZLE_COLUMNS: Final = ("goal", "verdict", "explanation", "mark", "comment", "r
 def table_text(book: Book, naming: Naming) -> str:
     """Format the grades as a terminal table, followed by notes on work that does not count."""
     rows = [["student", "lesson", "points", "of", "scenarios", "traces", "late", ""]]
-    rows += [_row(sheet, naming) for sheet in book.sheets]
+    has_puzzle = book.has_puzzle
+    rows += [_row(sheet, naming, _lesson(sheet, has_puzzle)) for sheet in book.sheets]
     lines = _aligned(rows) if book.sheets else ["No trace was graded."]
     notes = [*book_notes(book, naming)]
     if book.has_unchecked_signatures:
@@ -52,7 +53,12 @@ def _explanation(sheet: Sheet, naming: Naming) -> list[str]:
     return ["", f"{naming.shown(sheet.student)} ({work.run}):", *(f"  {line}" for line in lines)]
 
 
-def _row(sheet: Sheet, naming: Naming) -> list[str]:
+def _lesson(sheet: Sheet, is_puzzle: bool) -> str:
+    """Return a lesson's ID, or a puzzle's title, because all puzzles have the same ID."""
+    return sheet.assignment.title if is_puzzle else sheet.assignment.lesson
+
+
+def _row(sheet: Sheet, naming: Naming, lesson: str) -> list[str]:
     handed_in = [result for _, result in sheet.scenarios if result is not None]
     verified = sum(result.verified for result in handed_in)
     remarks = ["explanation not marked"] if sheet.is_unmarked else []
@@ -66,7 +72,7 @@ def _row(sheet: Sheet, naming: Naming) -> list[str]:
         remarks.append("claims something that the replay does not show")
     return [
         naming.shown(sheet.student),
-        sheet.assignment.lesson,
+        lesson,
         f"{number(sheet.score)}{'+?' if sheet.is_unmarked else ''}",
         f"{number(sheet.possible)}",
         f"{verified}/{len(sheet.assignment.scenarios)}",
@@ -152,7 +158,8 @@ def totals_csv(book: Book, naming: Naming) -> str:
         points = "" if sheet.is_unmarked else number(sheet.score), number(sheet.possible)
         known = (naming.shown(sheet.student), person.id, person.login, person.email)
         late = ["late" if sheet.is_marked_late else ""] if has_late else []
-        rows.append((*known, sheet.assignment.lesson, *points, *late, *(_puzzle_cells(sheet) if has_puzzle else ())))
+        more = _puzzle_cells(sheet) if has_puzzle else ()
+        rows.append((*known, _lesson(sheet, has_puzzle), *points, *late, *more))
     return csv_text(rows)
 
 
@@ -166,11 +173,13 @@ def _puzzle_cells(sheet: Sheet) -> Sequence[object]:
 
 def items_csv(book: Book, naming: Naming) -> str:
     """Return a CSV with one row per student and goal, question or exercise."""
-    return csv_text([COLUMNS, *(row for sheet in book.sheets for row in _items(sheet, naming))])
+    has_puzzle = book.has_puzzle
+    rows = (row for sheet in book.sheets for row in _items(sheet, naming, _lesson(sheet, has_puzzle)))
+    return csv_text([COLUMNS, *rows])
 
 
-def _items(sheet: Sheet, naming: Naming) -> Iterable[Sequence[object]]:
-    student, lesson, rubric = naming.shown(sheet.student), sheet.assignment.lesson, sheet.assignment.rubric
+def _items(sheet: Sheet, naming: Naming, lesson: str) -> Iterable[Sequence[object]]:
+    student, rubric = naming.shown(sheet.student), sheet.assignment.rubric
     for scenario, result in sheet.scenarios:
         begin = (student, lesson, scenario.id)
         if result is None or not (result.goals or result.answers):

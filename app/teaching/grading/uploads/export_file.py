@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from base64 import b64encode
 from collections.abc import Mapping
 from typing import Final, Literal
@@ -35,6 +36,7 @@ FILE_NAMES: Final[dict[Form, str]] = {
     "xapi": "grades.xapi.jsonl",
     "table": "grades.txt",
 }
+MAX_STEM: Final = 60
 
 
 class ExportRequest(BaseModel):
@@ -80,5 +82,7 @@ def file_of(found: ClassGrades, wanted: ExportRequest, language: str) -> Exporte
     except ExportError as error:
         raise error.as_request_error("bad_export", "body") from None
     words = load_languages().words(language)
-    name = f"orbital-raft-{FILE_NAMES[wanted.form]}"
+    title = found.book.sheets[0].assignment.title if found.book.has_puzzle else ""
+    stem = "-".join(re.findall(r"\w+", title.lower()))[:MAX_STEM].strip("-") or "orbital-raft"
+    name = f"{stem}-{FILE_NAMES[wanted.form]}"
     return {"name": name, "content": b64encode(content).decode(), "notes": [words(as_sentence(each)) for each in notes]}

@@ -4,28 +4,28 @@
 /** @import { PuzzleGrades } from "../../generated/uploads.js" */
 
 import { readJson, storedKeys, writeJson, writeText } from "../../page/storage.js";
+import { KEPT_MARKS } from "../shared/stored_marks.js";
 
 export const KEPT_DAYS = 60;
-const PREFIX = "orbital-raft.marks.";
 const DAY_MS = 86_400_000;
 
 /**
  * @param {PuzzleGrades} puzzle
  * @returns {Record<string, ExplanationMark>}
  */
-const keptMarks = ({ id }) => readJson(PREFIX + id)?.marks ?? {};
+const keptMarks = ({ id }) => readJson(KEPT_MARKS + id)?.marks ?? {};
 
 /**
  * @param {PuzzleGrades} puzzle
  * @param {Record<string, ExplanationMark>} marks by run
  */
 export function keepMarks(puzzle, marks) {
-  writeJson(PREFIX + puzzle.id, { at: Date.now(), marks: { ...keptMarks(puzzle), ...marks } });
+  writeJson(KEPT_MARKS + puzzle.id, { at: Date.now(), marks: { ...keptMarks(puzzle), ...marks } });
 }
 
 /** Delete the copies that haven't been used for `KEPT_DAYS`. */
 export function forgetOldMarks() {
-  for (const key of storedKeys(PREFIX)) {
+  for (const key of storedKeys(KEPT_MARKS)) {
     if (!(readJson(key)?.at > Date.now() - KEPT_DAYS * DAY_MS)) writeText(key, null);
   }
 }

@@ -55,7 +55,9 @@ export function dropZone({ hours, file, total }, onFiles) {
     <div class="drop-zone">
       <p><b>${t("Drop files, a folder or a ZIP archive here")}</b></p>
       <p class="muted">${t("Downloads from Canvas, Moodle and Gradescope work as is.")}</p>
-      <p class="muted">${t("For a puzzle of your own, include the puzzle's file.")}</p>
+      <p class="muted">${t(
+        "For a puzzle, drop the students' saved .html files together with your .puzzle.raft file.",
+      )}</p>
       <p class="course-actions">
         ${button(t("Choose files"), open("files"), { look: "primary" })}${button(t("Choose a folder"), open("folder"))}
       </p>

@@ -115,10 +115,14 @@ class MarkingView {
     this.#go(this.#index + step, true);
   }
 
+  get #hasInvalidPoints() {
+    const [sheet, typed] = [this.#sheet, this.#typed.get(this.#student.id)];
+    return Boolean(sheet && typed && Number.isNaN(pointsIn(typed, sheet.maximum)));
+  }
+
   /** Return whether the typed points are valid. If they aren't, return the focus to them. */
   #mayLeave() {
-    const [sheet, typed] = [this.#sheet, this.#typed.get(this.#student.id)];
-    if (!sheet || !typed || !Number.isNaN(pointsIn(typed, sheet.maximum))) return true;
+    if (!this.#hasInvalidPoints) return true;
     this.#draw();
     this.#focusMark();
     return false;
@@ -254,9 +258,10 @@ class MarkingView {
       const says = t("Not saved yet, but this browser keeps your marks. {reason}", { reason: error.fullMessage });
       return html`<p class="field-h status-failed" role="alert">${says}</p>`;
     }
+    const saving = unsaved.size > 0 ? t("Saving…") : t("All marks are saved.");
     return html`
       <p class="field-h marking-status">
-        <span>${unsaved.size > 0 ? t("Saving…") : t("All marks are saved.")}</span>${" "}
+        <span>${this.#hasInvalidPoints ? t("These points aren't saved.") : saving}</span>${" "}
         <span class="marking-keys">${t("Page Down goes to the next student, and Page Up goes back.")}</span>
       </p>
     `;

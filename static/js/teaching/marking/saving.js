@@ -4,6 +4,7 @@
 
 import { ApiError } from "../../api/client.js";
 import { readJson, writeJson, writeText } from "../../page/storage.js";
+import { UNSAVED_MARKS } from "../shared/stored_marks.js";
 
 const DELAY_MS = 400;
 const RETRY_MS = 3_000;
@@ -34,7 +35,7 @@ export class MarkSaver {
    * @param {() => void} onChange
    */
   constructor(name, students, save, onChange) {
-    this.#key = `orbital-raft.unsaved-marks.${name}`;
+    this.#key = UNSAVED_MARKS + name;
     this.#save = save;
     this.#onChange = onChange;
     this.unsaved = new Map(Object.entries(readJson(this.#key) ?? {}).filter(([id]) => students.includes(id)));

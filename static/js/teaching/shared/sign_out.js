@@ -7,8 +7,10 @@ import { putCodeAway } from "../../page/code_owners.js";
 import { render } from "../../page/html.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
 import { announceSignOut, clearAndReload } from "../../page/signed_out.js";
+import { writeText } from "../../page/storage.js";
 import { t } from "../../words/translate.js";
 import { showFormDialog } from "./dialog.js";
+import { storedMarkKeys } from "./stored_marks.js";
 import { muted } from "./templates.js";
 
 async function signOut() {
@@ -19,6 +21,7 @@ async function signOut() {
   }
   putCodeAway();
   forgetAllAssigned();
+  for (const key of storedMarkKeys()) writeText(key, null);
   announceSignOut();
   clearAndReload();
 }
@@ -30,7 +33,8 @@ async function signOut() {
 export async function confirmSignOut(wayBack) {
   const { user } = await ask("GET", "/session").catch(() => ({}));
   const proxy = user && t("You stay signed in as {user} until you sign out of your university account.", { user });
-  const text = [t("This signs you out of all your courses and lectures here."), wayBack, proxy].filter(Boolean);
+  const marks = storedMarkKeys().length > 0 && t("This browser's copy of your marks and comments is deleted.");
+  const text = [t("This signs you out of all your courses and lectures here."), marks, wayBack, proxy].filter(Boolean);
   // Loading the sheet a second time would override the rules that follow it.
   if (!document.querySelector("link[href*=lecture_move]")) await fetchSheet("lecture_move");
   showFormDialog(t("Sign out of this browser?"), {

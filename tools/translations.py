@@ -26,6 +26,7 @@ from app.learning.explain.rulebook import BOXES, generic_question
 from app.learning.lessons import load
 from raft_core.explain import Choice, Judgement, Sentence
 from raft_core.phrase import Texts
+from raft_core.practice.puzzles.goals import list_usable_names
 from raft_core.practice.puzzles.ready import list_texts
 from raft_core.rules import RAFT, Rules
 from raft_core.variant import VARIANTS
@@ -46,7 +47,8 @@ _CALLS: Final = Query(
 
 def english() -> dict[str, str]:
     """Return the server's English texts by key."""
-    return {text.key: text.english for text in Texts.all()} | rule_texts() | dict(list_texts())
+    meanings = {f"name.{name}": str(says) for name, says in list_usable_names().items()}
+    return {text.key: text.english for text in Texts.all()} | rule_texts() | dict(list_texts()) | meanings
 
 
 def rule_texts() -> dict[str, str]:

@@ -23,6 +23,9 @@ class Pages(Texts):
     practice_quiz_or_project = Text(
         "Choose a practice set for drills, a quiz to test students once, or a project to have them write Raft."
     )
+    how_to_make_puzzle = Text(
+        "To set a puzzle, make something happen in the sandbox, then choose Save or share, Make a puzzle."
+    )
     teach = Text("Teach")
     write_your_raft = Text("Write your own Raft")
     own_raft_short = Text("Your Raft")
@@ -108,7 +111,9 @@ class Pages(Texts):
     no_lessons = Text("There are no lessons here. The sandbox works without them.")
     own_runs = Text("Your own runs")
     own_examples = Text("Teach with your own examples")
-    own_examples_in_short = Text("Add notes and questions to any run, then present it or save its pictures. Try one.")
+    own_examples_in_short = Text(
+        "Add notes and questions to any run, then present it, save its pictures or make it a puzzle. Try one."
+    )
     exam_logs = Text("Check the logs of an exam question")
     exam_logs_in_short = Text("Paste them to see how they could arise, who can be elected and which entries are safe.")
     paper = Text("Terms and sections follow “In Search of an Understandable Consensus Algorithm”, extended version.")

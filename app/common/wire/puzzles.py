@@ -6,20 +6,29 @@ from typing import TypedDict
 
 
 class OfferedGoal(TypedDict):
-    """A named goal that a run reaches at `position`, with its usual `task` and its exact `meaning`."""
+    """A goal that a run reaches at `position`, with its usual `task` and its exact `meaning`.
+
+    The `name` of a condition is its text, and it has no `meaning`.
+    """
 
     name: str
     title: str
     task: str
     meaning: str
     position: int
+    time_us: int
 
 
 class PuzzleOffer(TypedDict):
-    """The goals that a run reaches after the position `start`, the latest first, and the kinds of move that it uses."""
+    """The goals that a run reaches after the position `start`, the latest first, and the kinds of move that it uses.
+
+    `names` has the meaning of each name that a condition can use.
+    """
 
     start: int
     goals: list[OfferedGoal]
+    conditions: list[OfferedGoal]
+    names: dict[str, str]
     moves: list[str]
 
 

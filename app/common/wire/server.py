@@ -869,13 +869,15 @@ class PuzzleStatus(ServerFrame):
 
     `goal` is a condition, or the name of a goal with this `meaning`. The student's active `branch` has reached it at
     `solved_at`, or has come close at `missing_at`, where `missing` says what it lacked. A `forbidden` move or a run
-    that `is_too_long` can't reach it any more. `best_branch` is the solved branch with the most notes.
+    that `is_too_long` can't reach it any more. `best_branch` is the solved branch with the most notes. `names`
+    has the meanings of a condition's names.
     """
 
     type: Literal["puzzle"] = "puzzle"
     task: str
     goal: str
     meaning: str
+    names: dict[str, str]
     moves: list[str]
     explain: str
     points: int

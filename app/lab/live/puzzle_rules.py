@@ -13,7 +13,7 @@ from raft_core.analysis.goals.catalogue import GOALS
 from raft_core.notes import PuzzleTerms
 from raft_core.phrase import Text, Texts
 from raft_core.practice.puzzles.authored import MAX_EVENTS, AuthorTexts, follow
-from raft_core.practice.puzzles.goals import PuzzleError
+from raft_core.practice.puzzles.goals import PuzzleError, explain_names
 from raft_core.practice.puzzles.puzzle import Referee
 from raft_core.session import Session
 from raft_core.sim.intervention import Intervention
@@ -111,6 +111,7 @@ class PuzzleRules:
             task=terms.task,
             goal=terms.goal,
             meaning=words(named.meaning) if named is not None else "",
+            names={name: words(says) for name, says in explain_names(terms.goal).items()},
             moves=list(terms.moves),
             explain=terms.explain,
             points=terms.points,

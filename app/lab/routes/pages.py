@@ -175,6 +175,9 @@ def add_error_handlers(app: FastAPI, context: LabContext) -> None:
         status = error.status_code if isinstance(error, HTTPException) else 404
         if status == HTTPStatus.NOT_FOUND:
             base = context.settings.root_path
+            if request.url.path.removeprefix(base) == "/lab.html":
+                # This is a static site's link. The browser keeps its fragment.
+                return RedirectResponse(f"{base}/lab?{request.url.query}".removesuffix("?"))
             legal = Legal.lessons_or_sandbox(home=f"{base}/", lab=f"{base}/lab")
             told = RequestError("not_found", Errors.nothing_at(request.url.path), where="path", legal=legal)
             return respond(request, told, status, Pages.nothing_here())

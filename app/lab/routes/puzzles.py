@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Final
 
@@ -21,7 +21,8 @@ from app.lab.live.puzzle_rules import PuzzleRefusals, refusing_puzzle
 from app.lab.routes.bodies import parse_body
 from raft_core.analysis.goals.catalogue import GOALS
 from raft_core.notes import MAX_TEXT, MAX_TITLE, PuzzleTerms
-from raft_core.practice.puzzles.making import make_puzzle, offer, suggest_start
+from raft_core.practice.puzzles.goals import ConditionTexts, list_usable_names
+from raft_core.practice.puzzles.making import Reached, make_puzzle, offer, suggest_start
 from raft_core.practice.puzzles.ready import ready_puzzles
 from raft_core.script import ScriptError
 from raft_core.script.parse import parse_predicate
@@ -69,7 +70,7 @@ def puzzles_router(context: LabContext) -> APIRouter:
 
     @router.post("/api/puzzles/offer")
     async def offered(request: Request) -> JSONResponse:
-        """Return the named goals that a run reaches after a start, and the kinds of move that it uses."""
+        """Return the goals that a run reaches after a start, and the kinds of move that it uses."""
         check_origin(request, context.settings, Errors.origin_cannot_open)
         return await answer(request, await parse_body(request, OfferRequest, OFFER_EXAMPLE), describe_offer)
 
@@ -96,17 +97,27 @@ def describe_offer(body: OfferRequest, words: Words) -> PuzzleOffer:
     """Run a script to find what it offers. Raises RequestError. This is slow, so run it in a worker."""
     with refusing_puzzle():
         found = offer(body.script, suggest_start(body.script) if body.start is None else body.start)
-    goals = [
+    return PuzzleOffer(
+        start=found.start,
+        goals=_describe_goals(found.goals, words),
+        conditions=_describe_goals(found.conditions, words),
+        names={name: words(says) for name, says in list_usable_names().items()},
+        moves=list(found.moves),
+    )
+
+
+def _describe_goals(goals: Mapping[str, Reached], words: Words) -> list[OfferedGoal]:
+    return [
         OfferedGoal(
             name=name,
-            title=words(GOALS[name].title),
-            task=words(GOALS[name].task),
-            meaning=words(GOALS[name].meaning),
-            position=position,
+            title=words(reached.title),
+            task=words(GOALS[name].task if name in GOALS else ConditionTexts.task(reached.title)),
+            meaning=words(GOALS[name].meaning) if name in GOALS else "",
+            position=reached.position,
+            time_us=reached.time_us,
         )
-        for name, position in sorted(found.goals.items(), key=lambda each: -each[1])
+        for name, reached in sorted(goals.items(), key=lambda each: -each[1].position)
     ]
-    return PuzzleOffer(start=found.start, goals=goals, moves=list(found.moves))
 
 
 def describe_puzzle(body: MakePuzzleRequest, _: Words) -> MadePuzzle:

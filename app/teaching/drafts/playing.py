@@ -10,19 +10,19 @@ from app.common.wire.material import Draft
 from app.learning.lessons.conditions import predicate
 from app.learning.lessons.fixed_run import FixedAction, action_of
 from app.learning.lessons.questions.prediction import OTHERWISE
-from app.teaching.drafts.texts import DraftLabels, DraftProblems
+from app.teaching.drafts.texts import DraftProblems
 from raft_core.ids import server_name
 from raft_core.role import NEVER
 from raft_core.script import RunFor, ScriptError, Settle, StepOn, View, format_scenario, parse_directive
 from raft_core.script.directive import Action
 from raft_core.script.parse import parse_for_lesson
+from raft_core.script.predicate.wording import list_conditions, list_writes
 from raft_core.session import Session
 from raft_core.sim.intervention import ChangeMembership, Intervention, InvokeClient
 from raft_core.sim.scenario import DEFAULT_LESSON_EDITION
 from raft_core.sim.step import Step
 from raft_core.sim.timeline import Branch
 from raft_core.sim.world import World
-from raft_core.units import quoted
 
 Press = tuple[str, str, int]
 """A button's run, its script, and the time that runs after it in microseconds."""
@@ -111,13 +111,8 @@ def _play(setup: str, presses: tuple[tuple[Press, ...], ...], typed: frozenset[s
     actions = [action for step in presses for run, script, _ in step for action in _valid_actions(run, script)]
     added = [server for action in actions if isinstance(action, ChangeMembership) for server in action.change.servers]
     servers = [server_name(server) for server in sorted({*scenario.servers, *scenario.learners, *added})]
-    writes = {
-        f"committed.{action.key} = {quoted(action.value)}": action
-        for action in actions
-        if isinstance(action, InvokeClient) and action.op == "put" and action.value is not None
-    }
-    writes = {text: write for text, write in writes.items() if not condition_problem(text, servers)}
-    offered = _offered_conditions(servers, writes)
+    writes = {text: write for text, write in list_writes(actions).items() if not condition_problem(text, servers)}
+    offered = list_conditions(servers, writes)
     conditions = {*offered, *(text for text in typed if not condition_problem(text, servers))}
     session = Session(scenario)
     steps = [_play_step(session, step, conditions) for step in presses]
@@ -141,25 +136,6 @@ def _valid_actions(run: str, script: str) -> list[Action]:
         return _parse_press(run, script)
     except ValueError:
         return []
-
-
-def _offered_conditions(servers: Sequence[str], writes: Mapping[str, InvokeClient]) -> dict[str, str]:
-    of_server = {
-        "leader = {}": DraftLabels.leads,
-        "not {}.up": DraftLabels.is_down,
-        "{}.up": DraftLabels.is_up,
-        "{}.role = candidate": DraftLabels.is_candidate,
-        "{}.role = follower": DraftLabels.is_follower,
-    }
-    return {
-        **{text: DraftLabels.committed(key=write.key, value=write.value or "") for text, write in writes.items()},
-        "leader != none": DraftLabels.some_leader(),
-        "leader = none": DraftLabels.no_leader(),
-        "leaders = 2": DraftLabels.two_leaders(),
-        "converged": DraftLabels.converged(),
-        "safety_violations > 0": DraftLabels.violated(),
-        **{form.format(server): title(server) for form, title in of_server.items() for server in servers},
-    }
 
 
 def _play_step(session: Session, presses: Sequence[Press], conditions: set[str]) -> PlayedStep:

@@ -18,6 +18,7 @@ from app.teaching.drafts.playing import DraftRun, PlayedStep, condition_problem
 from app.teaching.drafts.texts import DraftLabels, DraftProblems
 from app.teaching.drafts.writing import one_line
 from raft_core.notes import TARGET
+from raft_core.script.predicate.wording import ConditionTitles
 
 MAX_NAMED_LEADERS: Final = 3
 """One more option is for all other outcomes."""
@@ -144,7 +145,7 @@ def offers_for(done: PlayedStep, played: DraftRun) -> dict[str, object]:
     ]
     leaders = {f"leader = {server}": server for server in played.servers}
     likely = sorted(leaders, key=lambda text: (text not in done.at_end, text not in done.at_start))[:MAX_NAMED_LEADERS]
-    rest = DraftLabels.someone_else() if len(leaders) > MAX_NAMED_LEADERS else DraftLabels.no_leader()
+    rest = DraftLabels.someone_else() if len(leaders) > MAX_NAMED_LEADERS else ConditionTitles.no_leader()
     options = {**{text: leaders[text] for text in sorted(likely)}, OTHERWISE: rest}
     # Students answer before the step runs, so they could only guess whose random timer runs out first.
     if "leader != none" in done.at_start | done.at_end and not done.has_timed_out:

@@ -4,21 +4,9 @@ from raft_core.phrase import Text, Texts
 
 
 class DraftLabels(Texts):
-    """Suggested wording for buttons, goals and questions."""
+    """Suggested wording for buttons and questions."""
 
     play = Text("Play this step")
-
-    leads = Text("{server} is the leader")
-    is_down = Text("{server} is down")
-    is_up = Text("{server} is running")
-    is_candidate = Text("{server} starts an election")
-    is_follower = Text("{server} is a follower")
-    committed = Text("{key} = {value} is committed")
-    no_leader = Text("There is no leader")
-    some_leader = Text("There is a leader")
-    two_leaders = Text("Two servers think they're the leader")
-    converged = Text("All running servers agree")
-    violated = Text("A safety property is broken")
 
     will_commit = Text("Will the write {key} = {value} commit?")
     yes = Text("Yes")

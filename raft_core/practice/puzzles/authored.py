@@ -5,6 +5,7 @@ from functools import cached_property, lru_cache
 from hashlib import sha256
 from typing import Final
 
+from raft_core.analysis.goals.catalogue import GOALS
 from raft_core.export.script import script_text
 from raft_core.notes import Notebook, NoteError, PuzzleTerms, clean_text
 from raft_core.phrase import Text, Texts, listed
@@ -15,6 +16,9 @@ from raft_core.script import Script, ScriptError, Settle, StepOn, format_scenari
 from raft_core.script.directive import Action
 from raft_core.script.format import format_title
 from raft_core.script.notes import Annotation
+from raft_core.script.parse import parse_predicate
+from raft_core.script.predicate import View
+from raft_core.script.predicate.names import written
 from raft_core.script.puzzles import GUARDED_MOVES, MAX_STUDENT, MOVES, SetPuzzle, in_usual_order, kinds_of
 from raft_core.script.run import run_silently
 from raft_core.session import Session
@@ -39,6 +43,7 @@ class AuthorTexts(Texts):
     solves_itself = Text("From this start, the goal is reached by waiting, without any move. Choose an earlier start.")
     not_reached = Text("The solution doesn't reach the goal.")
     near_miss = Text("The solution doesn't reach the goal. {missing}")
+    final_values = Text("The solution doesn't reach the goal. It ends with {values}.")
     forbidden = Text("The solution uses “{move}”. Allow students to {kinds}, or start after that move.")
     no_variation = Text(
         "The solution works only with these server names, so students can't get their own variations. It may depend on "
@@ -185,6 +190,11 @@ def _check_solution(session: Session, terms: PuzzleTerms) -> int:
         return play.solved_at
     if session.main.last_position >= MAX_EVENTS:
         raise PuzzleError(AuthorTexts.too_long(f"{MAX_EVENTS:,}"))
+    if terms.goal not in GOALS:
+        view = View(session.world(session.main), session.checks(session.main))
+        names = dict.fromkeys(parse_predicate(terms.goal).names)
+        values = [f"{name.text} = {written(name.value(view))}" for name in names]
+        raise PuzzleError(AuthorTexts.final_values(listed(values)))
     raise PuzzleError(AuthorTexts.near_miss(play.missing) if play.missing else AuthorTexts.not_reached())
 
 

@@ -13,6 +13,7 @@ from raft_core.script.parse import parse_predicate
 from raft_core.script.predicate import Predicate, View
 from raft_core.script.predicate.outlook import TRIALS
 from raft_core.script.predicate.tree import And
+from raft_core.script.predicate.wording import list_meanings
 from raft_core.sim.step import Step
 from raft_core.sim.world import World
 
@@ -24,6 +25,7 @@ class ConditionTexts(Texts):
     """The texts about a goal that is a condition."""
 
     missing = Text("Part of the goal holds, but not {parts}.")
+    task = Text("Make this happen: {title}.")
     too_costly = Text("The goal is too costly to judge, because {name} needs a search after every event.")
     about_refusals = Text("A goal can't use {name}, because a refused move isn't part of the run.")
 
@@ -65,6 +67,19 @@ def rules_of(terms: PuzzleTerms) -> Puzzle:
                 raise PuzzleError(ConditionTexts.about_refusals(name.text))
         watch = partial(_ConditionWatch, predicate)
     return Puzzle("", terms.task, terms.moves, watch=watch, counts_moves=False)
+
+
+def list_usable_names() -> dict[str, str]:
+    """Return the names that a goal can use, with their meanings."""
+    meanings = list_meanings().items()
+    return {name.text: says for name, says in meanings if name.text not in COSTLY_NAMES and name.field != "refused"}
+
+
+def explain_names(goal: str) -> dict[str, str]:
+    """Return the names in a goal's condition, with their meanings. A named goal has none."""
+    meanings = {(name.owner[:1], name.field): says for name, says in list_meanings().items()}
+    names = () if goal in GOALS else parse_predicate(goal).names
+    return {name.text: meanings[name.owner[:1], name.field] for name in names}
 
 
 def needs_metrics(terms: PuzzleTerms) -> bool:

@@ -265,7 +265,7 @@ CLUSTER_FIELDS: Final[dict[str, PredicateField[View]]] = {
     ),
     "violations": PredicateField("how many violations were found", lambda view: len(view.checks.findings)),
     "safety_violations": PredicateField(
-        "the same, without those of liveness",
+        "how many violations of safety were found",
         lambda view: sum(finding.property != "liveness" for finding in view.checks.findings),
     ),
     "linearizable": PredicateField("yes, no or unknown", lambda view: view.checks.linearizable),

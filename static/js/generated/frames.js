@@ -836,11 +836,13 @@
  *
  * `goal` is a condition, or the name of a goal with this `meaning`. The student's active `branch` has reached it at
  * `solved_at`, or has come close at `missing_at`, where `missing` says what it lacked. A `forbidden` move or a run
- * that `is_too_long` can't reach it any more. `best_branch` is the solved branch with the most notes.
+ * that `is_too_long` can't reach it any more. `best_branch` is the solved branch with the most notes. `names`
+ * has the meanings of a condition's names.
  * @typedef {object} PuzzleStatus
  * @property {string} task
  * @property {string} goal
  * @property {string} meaning
+ * @property {{[key: string]: string}} names
  * @property {string[]} moves
  * @property {string} explain
  * @property {number} points

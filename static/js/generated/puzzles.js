@@ -1,20 +1,27 @@
 // Generated from wire.puzzles by `make frame-types`. Do not edit.
 
 /**
- * A named goal that a run reaches at `position`, with its usual `task` and its exact `meaning`.
+ * A goal that a run reaches at `position`, with its usual `task` and its exact `meaning`.
+ *
+ * The `name` of a condition is its text, and it has no `meaning`.
  * @typedef {object} OfferedGoal
  * @property {string} name
  * @property {string} title
  * @property {string} task
  * @property {string} meaning
  * @property {number} position
+ * @property {number} time_us
  */
 
 /**
  * The goals that a run reaches after the position `start`, the latest first, and the kinds of move that it uses.
+ *
+ * `names` has the meaning of each name that a condition can use.
  * @typedef {object} PuzzleOffer
  * @property {number} start
  * @property {OfferedGoal[]} goals
+ * @property {OfferedGoal[]} conditions
+ * @property {{[key: string]: string}} names
  * @property {string[]} moves
  */
 

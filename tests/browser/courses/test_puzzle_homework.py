@@ -38,10 +38,11 @@ def test_a_puzzle_goes_from_the_sandbox_to_the_gradebook(page, new_context, own_
     for line in SOLUTION:
         lab.command(in_variation(line, own["student"]["id"], handout))
     expect(student.page.locator(".puzzle-verdict")).to_have_attribute("data-state", "solved")
-    student.press("Write a note")
+    student.press("Write your answer")
     student.page.keyboard.type("Their terms differ.")
     student.press("Hand in")
     expect(student.page.get_by_text("Your work is handed in.", exact=True).first).to_be_attached()
+    expect(student.page.locator(".puzzle-handed-in")).to_contain_text("Handed in")
     assert violations(student.page) == []
     student.come_back()
     expect(student.item(title)).to_contain_text("waiting to be marked")

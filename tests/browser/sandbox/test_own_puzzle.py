@@ -14,6 +14,8 @@ from tests.browser.axe import violations
 from tests.browser.lab import Lab
 
 SCRIPT = 'cluster S1 S2 S3 S4 S5 timers=manual\ntimeout S1\nsettle\nisolate S1\ntimeout S2\nsettle\nnote "A secret."'
+LONG = " ".join(["Their terms differ."] * 12)
+ADDED, LAST = "Only the leader with a majority can commit.", "The old leader doesn't know about the new one."
 
 
 def move(page, kind, server):
@@ -68,14 +70,24 @@ def test_a_puzzle_goes_from_a_run_to_a_students_file(page, new_context, server, 
     # The link leads back to the work, without asking again.
     phone.goto("about:blank")
     lab.open(link)
-    phone.get_by_role("button", name="Write a note").click()
-    phone.get_by_role("textbox", name="Why does this happen").fill("Their terms differ.")
+    phone.get_by_role("button", name="Write your answer").click()
+    answer, editor = phone.get_by_role("textbox", name="Why does this happen"), phone.locator(".note-editor")
+    answer.fill(LONG)
+    expect(editor).to_contain_text("41 characters left")
+    expect(editor.locator(".mark")).to_have_count(0)
+    phone.keyboard.type(f"\n{LAST}")
+    expect(editor).to_contain_text("saved as 2 notes")
+    phone.get_by_role("button", name="Done").click()
+    # What overflows later stays before the notes that follow.
+    phone.locator(".puzzle-notes button").first.click()
+    answer.fill(f"{LONG} {ADDED}")
     with phone.expect_download() as coming:
         phone.get_by_role("button", name="Save my work").click()
     saved = lab.save(coming.value, tmp_path)
     (trace,) = read_traces(saved)
     result = judge_hand_in(puzzle, "Ada", read(trace))
-    assert (result.verdict, [each.note.says for each in result.notes]) == ("solved", ["Their terms differ."])
+    assert result.verdict == "solved"
+    assert [each.note.says for each in result.notes] == [LONG, ADDED, LAST]
 
     with page.expect_file_chooser() as chooser:
         page.get_by_role("menuitem", name="Open a file").click()
@@ -83,6 +95,35 @@ def test_a_puzzle_goes_from_a_run_to_a_students_file(page, new_context, server, 
     expect(author.lesson).to_contain_text("This is Ada's puzzle.")
     expect(author.lesson).to_contain_text("Goal reached")
     # The missing move and the missing name are refused with this status.
+    assert all("422" in error for error in watch.errors)
+    watch.errors.clear()
+
+
+def test_a_condition_is_chosen_and_a_student_comes_close(page, server, watch):
+    Lab(page).enter(server.url, SCRIPT)
+    page.get_by_role("button", name="Save or share").click()
+    page.get_by_role("menuitem", name="Make a puzzle").click()
+    expect(page.get_by_role("radio", name=re.compile(r"gets there at [\d.]+ s"))).to_be_checked()
+    page.get_by_role("radio", name="A condition of your own").check()
+    page.get_by_label("What your run makes true").select_option("leaders = 2")
+    expect(page.get_by_label("Title", exact=True)).to_have_value("Two servers think they're the leader")
+    page.get_by_role("textbox", name="Condition").fill("leaders = 2 and max_term >= 2")
+    for label in ("Title", "Task"):
+        page.get_by_role("textbox", name=label, exact=True).fill("Two leaders")
+    page.get_by_role("button", name="Make the puzzle").click()
+    link = page.get_by_label("Link for students").input_value()
+    page.goto("about:blank")
+    page.goto(link.replace("/lab#", "/lab.html#"))
+    page.get_by_label("Your name").fill("Ada")
+    page.keyboard.press("Enter")
+    lab = Lab(page)
+    page.get_by_text("What counts, exactly?").click()
+    expect(lab.lesson.get_by_text("the highest term so far")).to_be_visible()
+    leader = lab.leader().id
+    page.get_by_role("button", name="Time out a server").click()
+    page.get_by_role("menuitem").filter(has_not_text=leader).first.click()
+    expect(page.locator(".puzzle-verdict[data-state=close]")).to_contain_text("but not leaders = 2")
+    # The missing name is refused with this status.
     assert all("422" in error for error in watch.errors)
     watch.errors.clear()
 

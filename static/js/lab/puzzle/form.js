@@ -6,8 +6,9 @@
 import { NOTE_LIMITS } from "../../generated/frames.js";
 import { GUARDED_KINDS, KIND_LABELS, MAX_POINTS } from "../../generated/moves.js";
 import { html, live } from "../../page/html.js";
-import { count } from "../../words/numbers.js";
+import { count, seconds } from "../../words/numbers.js";
 import { t } from "../../words/translate.js";
+import { drawNames } from "./names.js";
 
 /**
  * The values of the fields. `goal` is the name of a goal, or "" for the author's own `condition`.
@@ -113,13 +114,48 @@ function drawStart({ start }, moments, change) {
 }
 
 /**
+ * Draw the field of a condition, with the conditions that the run makes true and the names for writing others.
  * @param {PuzzleDraft} draft
  * @param {PuzzleOffer} offer
  * @param {Change} change
  */
-function drawGoals(draft, { goals }, change) {
-  const named = goals.map(({ name, title, meaning, position }) => {
-    const reached = t("Your run gets there at event {at}.", { at: count(position) });
+function drawCondition(draft, { conditions, names }, change) {
+  const options = conditions.map(({ name, title, time_us }) => {
+    const says = t("At {seconds} s: {condition}", { seconds: seconds(time_us), condition: title });
+    return html`<option value="${name}" .selected="${live(name === draft.condition)}">${says}</option>`;
+  });
+  const isOffered = conditions.some(({ name }) => name === draft.condition);
+  return html`
+    <label class="named" ?hidden="${options.length === 0}">
+      ${t("What your run makes true")}
+      <select class="input" @change="${(/** @type {Edit} */ { target }) => change({ condition: target.value })}">
+        <option value="" disabled .selected="${live(!isOffered)}">${t("Choose one, or write your own below")}</option>
+        ${options}
+      </select>
+    </label>
+    ${textField(t("Condition"), "condition", draft, change)}
+    <details>
+      <summary>${t("Names that you can use")}</summary>
+      <p class="muted">${t(
+        "Compare them with =, !=, <, <=, > or >=, and combine comparisons with and, or and not.",
+      )}</p>
+      ${drawNames(names)}
+    </details>
+  `;
+}
+
+/**
+ * @param {PuzzleDraft} draft
+ * @param {PuzzleOffer} offer
+ * @param {Change} change
+ */
+function drawGoals(draft, offer, change) {
+  const { goals } = offer;
+  const named = goals.map(({ name, title, meaning, position, time_us }) => {
+    const reached = t("Your run gets there at {seconds} s (event {at}).", {
+      seconds: seconds(time_us),
+      at: count(position),
+    });
     const label = html`<b>${title}</b><span class="muted">${meaning}${" "}${reached}</span>`;
     return choice(label, "radio", draft.goal === name, () => change({ goal: name }));
   });
@@ -140,7 +176,7 @@ function drawGoals(draft, { goals }, change) {
         !draft.goal,
         () => change({ goal: "" }),
       )}
-      ${!draft.goal && textField(t("Condition"), "condition", draft, change)}
+      ${!draft.goal && drawCondition(draft, offer, change)}
     </fieldset>
   `;
 }

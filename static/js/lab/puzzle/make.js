@@ -6,7 +6,7 @@
 
 import { ask, onRejection } from "../../api/client.js";
 import { DEFAULT_POINTS, GUARDED_KINDS } from "../../generated/moves.js";
-import { at } from "../../page/base.js";
+import { at, staticSite } from "../../page/base.js";
 import { button, iconButton, linkButton } from "../../page/buttons.js";
 import { showDialog } from "../../page/dialog.js";
 import { saveFile } from "../../page/download.js";
@@ -17,11 +17,21 @@ import { fragmentOf, MAX_LINK_LENGTH } from "../../room/share.js";
 import { open, scriptOf } from "../../room/sharing.js";
 import { viewModel } from "../../state/view_model.js";
 import { tellAction } from "../../views/headline/news.js";
-import { count } from "../../words/numbers.js";
+import { count, seconds } from "../../words/numbers.js";
 import { t, tc } from "../../words/translate.js";
 import { drawFields } from "./form.js";
 
 /** @typedef {{says: string, does: (text: string) => Promise<unknown>}} PuzzleUse a further thing to do with the author's file */
+
+/**
+ * Return an event's number and its time on the timeline.
+ * @param {readonly {position: number, time_us: number}[]} steps
+ * @param {number} position
+ */
+const placeOf = (steps, position) => ({
+  at: count(position),
+  seconds: seconds(steps.findLast((step) => step.position <= position)?.time_us ?? 0),
+});
 
 /**
  * Return the moments at which students may start: before each action, and the given positions.
@@ -33,12 +43,13 @@ function listMoments({ store, playhead, uiState }, positions) {
   const vm = viewModel(store, playhead, uiState, performance.now());
   const moments = new Map(positions.map((position) => [
     position,
-    position === 0 ? t("At the beginning") : t("After event {at}", { at: count(position) }),
+    position === 0 ? t("At the beginning") : t("At {seconds} s, after event {at}", placeOf(vm.steps, position)),
   ]));
   for (const step of vm.steps) {
     const { first } = step.action ?? {};
     if (first) {
-      moments.set(first - 1, t("Before event {at}: {action}", { at: count(first), action: tellAction(step, vm) }));
+      const values = { ...placeOf(vm.steps, first), action: tellAction(step, vm) };
+      moments.set(first - 1, t("At {seconds} s, before event {at}: {action}", values));
     }
   }
   return [...moments].sort(([one], [other]) => one - other).map(([position, says]) => ({ position, says }));
@@ -132,6 +143,7 @@ class PuzzleDialog {
     if (request !== this.#request) return null;
     [this.#status, this.#problem] = ["", problem];
     this.#draw();
+    if (problem) this.#dialog.querySelector("footer")?.scrollIntoView({ block: "nearest" });
     return reply;
   }
 
@@ -154,7 +166,10 @@ class PuzzleDialog {
 
   /** Give the puzzle its goal's title and task, unless the author has written their own. */
   #followGoal() {
-    const goal = this.#offer?.goals.find(({ name }) => name === this.#draft.goal);
+    const { goal: name, condition } = this.#draft;
+    const goal = name
+      ? this.#offer?.goals.find((each) => each.name === name)
+      : this.#offer?.conditions.find((each) => each.name === condition);
     if (!this.#edited.has("title")) this.#draft.title = goal?.title ?? "";
     if (!this.#edited.has("task")) this.#draft.task = goal?.task ?? "";
   }
@@ -307,6 +322,9 @@ class PuzzleDialog {
         <p class="muted">${t(
           "Keep it: you need it to grade the students' files, and to change the puzzle. It contains your solution.",
         )}</p>
+        <p class="muted">${staticSite()
+          ? t("This site can't grade. Install Orbital Raft on your own computer, and choose Teach, Grade traces there.")
+          : t("To grade, choose Teach, Grade traces.")}</p>
         <div class="ways">${button(t("Download my file"), () => download(title, text, true), {
           icon: "download",
         })}</div>

@@ -18,13 +18,14 @@ import { mayAnnotate } from "../../state/view_model.js";
 import { count } from "../../words/numbers.js";
 import { clauses } from "../../words/punctuation.js";
 import { t, tc } from "../../words/translate.js";
+import { drawNames } from "./names.js";
 
 const STORE_AFTER_MS = 500;
 /** The kinds whose menus list the messages of one moment. */
 const ON_MESSAGES = ["drop", "delay", "deliver", "duplicate"];
 
 /** @param {PuzzleStatus} puzzle */
-function drawTask({ task, goal, meaning, points, explain_points }) {
+function drawTask({ task, goal, meaning, names, points, explain_points }) {
   const worth = points + explain_points > 0 && t("{n:point|points}", { n: points + explain_points });
   return html`
     <span class="eyebrow">${clauses([t("Puzzle"), worth])}</span>
@@ -32,6 +33,7 @@ function drawTask({ task, goal, meaning, points, explain_points }) {
     <details class="puzzle-meaning">
       <summary>${t("What counts, exactly?")}</summary>
       <p>${meaning || html`${t("This condition must become true:")}${" "}<code>${goal}</code>`}</p>
+      ${drawNames(names)}
     </details>
   `;
 }
@@ -235,7 +237,7 @@ class PuzzlePanel {
       const open = () => send({ type: mayAnnotate(vm) ? "edit_note" : "show_note", id });
       return html`<li><button type="button" @click="${open}">${says || targets.join(", ")}</button></li>`;
     });
-    const label = notes.length > 0 ? t("Add another note") : t("Write a note");
+    const label = notes.length > 0 ? t("Add to your answer") : t("Write your answer");
     const look = isSolved && notes.length === 0 ? "primary" : "sm";
     return html`
       <section>

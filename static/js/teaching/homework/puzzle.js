@@ -7,7 +7,7 @@
 import { ApiError, ask, onRejection, withErrorNotice } from "../../api/client.js";
 import { watchDates } from "../../api/dates.js";
 import { button, linkButton } from "../../page/buttons.js";
-import { html } from "../../page/html.js";
+import { html, icon } from "../../page/html.js";
 import { fetchSheet } from "../../page/load_stylesheet.js";
 import { describeLateness } from "../../practice/deadline.js";
 import { finishWriting } from "../../room/actions/puzzle.js";
@@ -86,7 +86,6 @@ export class PuzzleHomework {
     const { open, due, handed_in, days_late, kept, possible } = this.#own;
     const facts = [
       t("Worth {n:point|points}.", { n: possible }),
-      handed_in !== null && t("Handed in {date}.", { date: shownDate(handed_in) }),
       !open && t("This puzzle is closed, so work here doesn't count."),
       open && handed_in === null && tc("working saved", "Your work is saved."),
       open && due !== null && `${t("Due {date}", { date: shownDeadline(due) })}.`,
@@ -97,6 +96,11 @@ export class PuzzleHomework {
     const mayReplace = open && (standing || branches.length >= MANY_BRANCHES || edge.position >= MANY_EVENTS);
     return html`
       ${this.#mark()}
+      ${handed_in !== null && html`
+        <div class="puzzle-verdict puzzle-handed-in">
+          <p>${icon("check")}${t("Handed in {date}.", { date: shownDate(handed_in) })}</p>
+        </div>
+      `}
       ${open && button(t("Hand in"), () => this.#handIn(), { look: isReady && "primary" })}
       <div class="puzzle-dates">
         <p class="muted" role="status">${facts.filter(Boolean).join(" ")}</p>

@@ -58,7 +58,8 @@ export function createFigure(root) {
       setData(document.body, "figure", figure && (figure.notes.length > 0 ? "noted" : "plain"));
       setData(document.body, "decision", decision && "drawn");
       notes.show(figure && figure.notes);
-      showLabels(decision, vm.lesson !== null);
+      // A lesson has chosen what its picture shows, and a puzzle's student needs to see the whole cluster.
+      showLabels(decision, vm.lesson === null && !vm.puzzle?.student);
     },
   };
 }

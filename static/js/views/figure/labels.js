@@ -57,7 +57,7 @@ function measureTargets({ targets, look }, measure) {
  * @param {HTMLElement} root an element of the class `figure-notes`
  * @param {() => Element[]} panes
  * @param {() => void} beforeDraw called whenever the picture may have changed
- * @returns {(decision: DecisionFigure|null, isLesson: boolean) => void}
+ * @returns {(decision: DecisionFigure|null, mayCover: boolean) => void} `mayCover` shows labels without a free place
  */
 export function createLabels(root, panes, beforeDraw) {
   const lines = mount(html`<div class="note-marks" aria-hidden="true"></div>`);
@@ -94,9 +94,8 @@ export function createLabels(root, panes, beforeDraw) {
   }
 
   const watch = watchPanes(draw);
-  return (decision, isLesson) => {
-    // A lesson has chosen what its picture shows, so a label without a free place is left out.
-    mayCover = !isLesson;
+  return (decision, covers) => {
+    mayCover = covers;
     if (!decision && shown.length === 0) return;
     for (const node of [lines, spoken, ...shown.map(({ node }) => node)]) node.remove();
     shown = decision?.labels.map((label) => ({ label, node: drawLabel(label) })) ?? [];

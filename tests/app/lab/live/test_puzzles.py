@@ -156,6 +156,7 @@ def test_a_run_becomes_a_handout_and_then_a_students_file(client):
         ({"moves": ["isolate"]}, "Allow students to time out a server"),
         ({"moves": ["fly"]}, "fly"),
         ({"goal": "split_vote"}, "doesn't reach the goal"),
+        ({"goal": "lost_writes >= 1 or S2.term > 5"}, "It ends with lost_writes = 0 and S2.term = 2."),
         ({"goal": "leaders >="}, "condition isn't valid"),
     ):
         refused = client.post("/api/puzzles", json={**terms, "moves": offer["moves"], **changes})
@@ -175,6 +176,32 @@ def test_a_run_becomes_a_handout_and_then_a_students_file(client):
     assert "reach the goal" in page
     seat = client.post("/api/rooms", json={"script": made["text"]}).json()
     assert client.get(f"/api/rooms/{seat['room']}/puzzle-work?key={seat['control']}").status_code == 409
+
+
+def test_an_author_is_offered_conditions_and_a_student_is_told_their_names(client):
+    script = f"{START}{SOLUTION}"
+    offer = client.post("/api/puzzles/offer", json={"script": script}).json()
+    offered = {each["name"]: each for each in offer["conditions"]}
+    assert offered["leader = S2"]["task"] == "Make this happen: S2 is the leader."
+    assert offered["max_term >= 2"]["time_us"] < offered["leader = S2"]["time_us"]
+    assert not {"leader = S1", "lost_writes >= 1"} & offered.keys()
+    assert ("truncations" in offer["names"], "stalled" in offer["names"]) == (True, False)
+    terms = {"start": offer["start"], "task": "Go.", "goal": "max_term >= 2", "moves": offer["moves"]}
+    assert client.post("/api/puzzles", json={"script": script, **terms}).status_code == 200
+
+
+@story
+async def test_the_names_of_a_condition_are_explained(make_settings):
+    settings, line = make_settings(), LINE.replace("two_leaders", '"max_term >= 2 and S2.kv.x = none"')
+    room, _ = await opened(rooms_of(store_of(settings)), settings, script=START + line + SOLUTION)
+    assert status(room)["names"] == {
+        "max_term": "the highest term so far",
+        "S2.kv.x": "the value of a key in its state machine",
+    }
+
+
+def test_a_static_sites_link_leads_to_the_lab(client):
+    assert client.get("/lab.html?lang=en", follow_redirects=False).headers["location"] == "/lab?lang=en"
 
 
 def test_a_students_script_that_is_too_costly_to_judge_is_refused(client):

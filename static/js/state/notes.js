@@ -5,7 +5,7 @@
 /** @import { Store } from "./store.js" */
 /** @import { UiState } from "./view_model.js" */
 
-import { splitText } from "../raft/notes.js";
+import { NOTE_LIMITS } from "../generated/frames.js";
 
 /** @typedef {{note: SentNote, position: number, isQuestion: boolean}} NoteStop a note, or the question before it */
 
@@ -75,7 +75,8 @@ const figures = new WeakMap();
  */
 export function figureOfNote(note) {
   const { branch, position, says, targets } = note;
-  const notes = says.trim() ? [{ says: splitText(says)[0], targets: targets.slice(0, MAX_LINES) }] : [];
+  // A draft may be longer than a note.
+  const notes = says.trim() ? [{ says: says.slice(0, NOTE_LIMITS.text), targets: targets.slice(0, MAX_LINES) }] : [];
   if (!figures.has(note)) figures.set(note, { step: "", branch, position, focus: [], notes });
   return figures.get(note) ?? null;
 }

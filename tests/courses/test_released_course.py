@@ -19,6 +19,9 @@ SETTINGS = ("id", "kind", "title", "state", "opens", "due", "closes", "late_per_
 REWORDED = {"confirmed": "acknowledged", "confirms": "acknowledges", "does not": "doesn't", "as long": "same length"}
 """The wording that has changed since. Only texts that a release stored with the work keep the old one."""
 
+UNRELEASED_KINDS = {"puzzle"}
+"""The kinds of assignment that no recorded course has yet."""
+
 
 def reworded(document):
     text = json.dumps({name: document[name] for name in document.keys() & {"says", "why", "first_rule", "mistakes"}})
@@ -36,7 +39,8 @@ def grades_in(gradebook):
 
 def check_grades(then, term):
     """Check that the grades are unchanged, even when they are computed again."""
-    assert {each["kind"] for each in then["gradebook"]["assignments"]} == set(term.served.context.courses.kinds)
+    kinds = {each["kind"] for each in then["gradebook"]["assignments"]}
+    assert kinds | UNRELEASED_KINDS == set(term.served.context.courses.kinds)
 
     async def discard_grades():
         gradebook = term.served.context.courses.gradebook(term.course)

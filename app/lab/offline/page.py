@@ -82,6 +82,7 @@ WITHOUT_ROOM: Final = {
         export const changeNote = null; export const deleteNote = null; export const editNote = null;
         export const finishNote = null; export const renameRun = null;
     """,
+    "room/actions/note_moving.js": "export const moveNote = null;",
     "views/timing/link.js": "export const timingLink = null;",
     "views/palette.js": "export const createPalette = () => ({ open() {}, update() {} });",
 }

@@ -38,7 +38,7 @@ def test_class_answers_a_problem_and_watches_the_consequence(new_context: NewCon
 
     projector.get_by_role("button", name="Pose a problem").click()
     projector.get_by_label("Type of problem").select_option(TYPE.name)
-    expect(projector.get_by_role("dialog")).to_contain_text("Puzzles aren't offered")
+    expect(projector.get_by_role("dialog")).to_contain_text("Each student answers once")
     projector.get_by_label("Count it in the grade").uncheck()
     projector.get_by_role("button", name="Show it to the class").click()
     expect(ada.page.locator(".class-problem footer .chip")).to_have_text("Not graded")

@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import asdict
 from typing import Final
 
 from app.common.errors import RequestError, as_sentence
+from app.common.file_names import stem_of
 from app.common.wire.browser import DeleteNote, Intervene, MarkTargets, RenameRun, SaveNote
 from app.common.wire.server import Accepted, RunNotes, SentNote
 from app.lab.live.branching import check_position
@@ -24,7 +24,6 @@ from raft_core.sim.timeline import MAIN, Branch
 
 NOTES: Final = "notes"
 """The kind of notice that has the notes."""
-MAX_STEM: Final = 60
 
 
 async def edit_notes(room: Room, frame: SaveNote | DeleteNote | RenameRun | MarkTargets) -> None:
@@ -134,7 +133,7 @@ def notes_frame(session: Session) -> RunNotes:
 
 def file_stem(notebook: Notebook, room: str, branch: str) -> str:
     """Return the name of a branch's downloads without the extension, which is made from the title if there is one."""
-    words = "-".join(re.findall(r"\w+", notebook.title.lower()))[:MAX_STEM].strip("-")
+    words = stem_of(notebook.title)
     if not words:
         return f"orbital-raft-{room[:6]}-{branch}"
     return words if branch == MAIN else f"{words}-{branch}"

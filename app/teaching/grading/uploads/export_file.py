@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from base64 import b64encode
 from collections.abc import Mapping
 from typing import Final, Literal
@@ -10,6 +9,7 @@ from typing import Final, Literal
 from pydantic import BaseModel, ConfigDict, Field
 
 from app.common.errors import as_sentence, message_of
+from app.common.file_names import stem_of
 from app.common.languages import load_languages
 from app.common.wire.course.base import MAX_POINTS
 from app.common.wire.course.grades import ExportedFile
@@ -36,7 +36,6 @@ FILE_NAMES: Final[dict[Form, str]] = {
     "xapi": "grades.xapi.jsonl",
     "table": "grades.txt",
 }
-MAX_STEM: Final = 60
 
 
 class ExportRequest(BaseModel):
@@ -83,6 +82,6 @@ def file_of(found: ClassGrades, wanted: ExportRequest, language: str) -> Exporte
         raise error.as_request_error("bad_export", "body") from None
     words = load_languages().words(language)
     title = found.book.sheets[0].assignment.title if found.book.has_puzzle else ""
-    stem = "-".join(re.findall(r"\w+", title.lower()))[:MAX_STEM].strip("-") or "orbital-raft"
+    stem = stem_of(title) or "orbital-raft"
     name = f"{stem}-{FILE_NAMES[wanted.form]}"
     return {"name": name, "content": b64encode(content).decode(), "notes": [words(as_sentence(each)) for each in notes]}

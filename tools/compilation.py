@@ -42,6 +42,7 @@ LEFT_OUT: Final = (
     "rules/objections.py",
     "script/error.py",
     "script/notes.py",
+    "script/predicate/wording.py",
     "script/puzzles.py",
     "script/stalls.py",
     "script/start.py",

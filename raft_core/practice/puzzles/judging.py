@@ -30,6 +30,11 @@ class PuzzleTexts(Texts):
     level_2 = Text("Make a write disappear, rescue a shrinking cluster, or force a snapshot.")
     level_3 = Text("Be the adversary: stall elections and exploit a bug.")
     label = Text("You have {limit:move|moves}. You may {moves}.")
+    timeout = Text("make a server time out")
+    heartbeat = Text("make a leader send heartbeats")
+    remove = Text("remove a server from the cluster")
+    snapshot = Text("make a server take a snapshot")
+    deliver = Text("deliver a message at once")
     above_par = Text("This run solves it in {moves:move|moves}. It can be done in {par}.")
     at_par = Text("This run solves it in {moves:move|moves}, which is par.")
     below_par = Text("This run solves it in {moves:move|moves}, which beats the par of {par}.")
@@ -50,6 +55,15 @@ class PuzzleTexts(Texts):
     hint_step = Text("One solution starts with the move “{move}”.")
 
 
+_MOVES: Final = {
+    **MOVES,
+    "timeout": PuzzleTexts.timeout(),
+    "heartbeat": PuzzleTexts.heartbeat(),
+    "remove": PuzzleTexts.remove(),
+    "snapshot": PuzzleTexts.snapshot(),
+    "deliver": PuzzleTexts.deliver(),
+}
+"""The moves in a problem's text. That text is part of its digest, so stored attempts depend on this wording."""
 _TOPICS: Final = {
     **dict.fromkeys(("late-vote", "slow-network", "stall"), topics.TIMING),
     **dict.fromkeys(("lose-a-write", "drop-a-write"), topics.LOG_REPAIR),
@@ -94,7 +108,7 @@ class PuzzleProblem(Problem):
         par = count_moves(solution)
         limit = par + _SPARE_MOVES
         self._field = MovesField(
-            label=PuzzleTexts.label(limit=limit, moves=listed([MOVES[verb] for verb in puzzle.verbs])),
+            label=PuzzleTexts.label(limit=limit, moves=listed([_MOVES[verb] for verb in puzzle.verbs])),
             servers=tuple(server.node.name for server in start.members()),
             verbs=puzzle.verbs,
             par=par,
@@ -102,7 +116,7 @@ class PuzzleProblem(Problem):
         )
         self.question = puzzle.goal
         if puzzle.required:
-            self.question = PuzzleTexts.requirement(goal=puzzle.goal, move=MOVES[puzzle.required])
+            self.question = PuzzleTexts.requirement(goal=puzzle.goal, move=_MOVES[puzzle.required])
         self.picture = PuzzlePicture.from_world(puzzle.script, start)
         self.fields = (self._field,)
         self.solution, self.marking = {"answer": solution}, PuzzleTexts.marking(limit)
@@ -167,7 +181,7 @@ class PuzzleProblem(Problem):
         if not play.is_solved:
             return PuzzleTexts.lost() if play.is_lost else PuzzleTexts.not_reached()
         if not uses_required_move(self._puzzle, [move.directive for move in play.moves]):
-            return PuzzleTexts.not_used(MOVES[self._puzzle.required])
+            return PuzzleTexts.not_used(_MOVES[self._puzzle.required])
         if len(play.moves) > self._field.limit:
             return PuzzleTexts.too_many(moves=len(play.moves), limit=self._field.limit)
         return None

@@ -31,6 +31,7 @@ LESSON_ONLY: Final = re.compile(r"views/pictures/(?!pictures\.js)")
 WITHOUT_LESSON: Final = {
     "views/lesson/panel.js": "export const createLessonPanel = null;",
     "views/question/registry.js": "export const kindOf = null;",
+    "views/pick_hint.js": "export const createPickHint = () => ({ update() {} });",
     "input/move_menus.js": "export const moveMenu = null;",
     "raft/puzzles.js": "export const kindsOf = null;",
     "room/acted.js": """

@@ -41,5 +41,5 @@ def test_the_tables_of_routes_show_what_each_handler_reads():
         "`POST /api/proofs/answers` `{digest, response}`",  # Another function reads the body.
         "`POST /api/homework/ID/problems/EXERCISE/N/preview` `{digest, response}`",  # The router is nested.
         "`PUT /api/uploads/ID/files/N?offset=0`",
-        "`GET /api/uploads/ID/grades?scenario=&problems=&unsigned=&layout=&join=`",
+        "`GET /api/uploads/ID/grades?scenario=&problems=&unsigned=&layout=&join=&accept=&refuse=`",
     }

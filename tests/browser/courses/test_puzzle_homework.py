@@ -15,7 +15,7 @@ from tests.courses.term import in_days
 def test_a_puzzle_goes_from_the_sandbox_to_the_gradebook(page, new_context, own_server):
     staff, title = StaffPage(page), "Two leaders"
     Lab(page).enter(own_server.url, FILE)
-    page.get_by_role("button", name="Share").click()
+    page.get_by_role("button", name="Save or share").click()
     page.get_by_role("menuitem", name=re.compile("puzzle")).click()
     staff.press("Make the puzzle")
     staff.press("Assign in a course…")

@@ -107,7 +107,7 @@ def test_by_keyboard_alone(page: Page, server: Server, tmp_path: Path) -> None:
     page.get_by_role("button", name="Save or share").focus()
     keys.press("Enter")
     expect(page.get_by_role("menuitem", name="Save a picture")).to_be_focused()
-    for _ in range(4):
+    for _ in range(5):
         keys.press("ArrowDown")
     expect(page.get_by_role("menuitem", name=re.compile("^Trace"))).to_be_focused()
     with page.expect_download() as coming:

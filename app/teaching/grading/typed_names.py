@@ -16,7 +16,7 @@ from app.teaching.roster_files.people import Person, identifiers_of, name_words
 
 Whose = Literal["own", "unclear", "other"]
 SIMILAR: Final = 0.75
-"""The share of matching letters from which two words count as spellings of one name."""
+"""The minimum similarity ratio at which two words count as spellings of one name."""
 MIN_PREFIX: Final = 3
 MAX_WORDS: Final = 4
 """The most words that are joined in every order, as Canvas's file names and Chinese names have no spaces."""
